@@ -35,6 +35,8 @@ class OutgoingCheckpoint(msgspec.Struct, eq=False):
     """The number of parts, as reported with the last loaded part."""
     _next_part: int = 0
     _is_loading_part: bool = False
+    _waiting: CheckpointPart | None = None
+    """A part that was loaded, and waits for room in the window."""
     _ends: deque[int] = msgspec.field(default_factory=deque)
     """Where each part in flight ends, counted in all bytes sent in the session."""
     _durable_parts: int = 0
@@ -44,6 +46,11 @@ class OutgoingCheckpoint(msgspec.Struct, eq=False):
         """Whether this waits for the local store."""
         is_writing = self._checkpoint is None
         return self.is_accepted and (is_writing or self._is_loading_part)
+
+    @property
+    def waiting_bytes(self) -> int:
+        """The size of the part that waits for room in the window; 0 if none does."""
+        return 0 if self._waiting is None else len(self._waiting.part)
 
     def written(self, checkpoint: Checkpoint) -> None:
         """Note that the parts of the checkpoint can be loaded."""
@@ -61,14 +68,22 @@ class OutgoingCheckpoint(msgspec.Struct, eq=False):
         self._is_loading_part = True
         return [LoadCheckpointPart(checkpoint.id, self._next_part)]
 
-    def loaded(self, index: int, loaded: LoadedPart, end: int) -> list[Action]:
-        """Send a part. `end` counts all bytes sent in the session up to its end."""
+    def loaded(self, index: int, loaded: LoadedPart) -> None:
+        """Keep a loaded part until `send_waiting`."""
         if self._checkpoint is None:
-            return []
+            return
         self._is_loading_part = False
         self._next_part, self._total = index + 1, loaded.total
+        self._waiting = CheckpointPart(
+            self._checkpoint.id, index, loaded.total, loaded.part
+        )
+
+    def send_waiting(self, end: int) -> list[Action]:
+        """Send the loaded part, if any. `end` counts all bytes sent up to its end."""
+        frame, self._waiting = self._waiting, None
+        if frame is None:
+            return []
         self._ends.append(end)
-        frame = CheckpointPart(self._checkpoint.id, index, loaded.total, loaded.part)
         return [Send(frame, is_bulk=True)]
 
     def acknowledged(self, through: int) -> list[Action]:

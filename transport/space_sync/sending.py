@@ -9,7 +9,7 @@ Specification: docs/protocol/sync.md. Rules of this file:
 2. All unacknowledged envelopes of a device use the same channel of the link, because
    the control and bulk channels may overtake each other. Nothing is sent on the bulk
    channel before the peer has our Hello.
-3. At most `WINDOW_BYTES` are unacknowledged, or a single larger envelope.
+3. At most `WINDOW_BYTES` are unacknowledged, or a single larger envelope or part.
 4. Envelopes of other devices are forwarded only after a short delay. Their author
    usually sends them to the peer directly, so that its acknowledgement is already on
    the way.
@@ -36,7 +36,6 @@ from transport.space_sync.checkpoint import OutgoingCheckpoint
 from transport.space_sync.frames import (
     MAX_DEVICES,
     MAX_ENVELOPES,
-    MAX_PART_BYTES,
     Acknowledge,
     CheckpointOffer,
     Envelopes,
@@ -201,8 +200,7 @@ class Sender:
         if self._outgoing is None and self._is_far_behind():
             return self._offer(None)
         if self._outgoing is not None and self._is_needed(self._outgoing):
-            is_free = self.may_use_bulk and self._has_room(MAX_PART_BYTES)
-            return self._outgoing.next_load() if is_free else []
+            return self._pump_checkpoint(self._outgoing) if self.may_use_bulk else []
         self._outgoing = None
         actions: list[Action] = []
         if self._batch is not None:
@@ -218,6 +216,14 @@ class Sender:
                 self._last_loaded = self._loading = chosen
                 actions.append(Load(chosen, self._sent_up_to(chosen), LOAD_BYTES))
         return actions
+
+    def _pump_checkpoint(self, outgoing: OutgoingCheckpoint) -> list[Action]:
+        """Send the loaded part once the window has room for it, and load the next."""
+        size = outgoing.waiting_bytes
+        if not self._has_room(size):
+            return []
+        self.sent_bytes += size
+        return [*outgoing.send_waiting(self.sent_bytes), *outgoing.next_load()]
 
     def _retry(self, now_ms: int) -> None:
         """Unblock the devices that have been blocked by a gap for `RETRY_MS`."""
@@ -363,11 +369,11 @@ class Sender:
             self._outgoing.written(checkpoint)
 
     def checkpoint_part_loaded(self, index: int, loaded: LoadedPart) -> list[Action]:
-        """Send a part of the checkpoint."""
+        """Send a part of the checkpoint, or keep it until the window has room."""
         if self._outgoing is None:
             return []
-        self.sent_bytes += len(loaded.part)
-        return self._outgoing.loaded(index, loaded, self.sent_bytes)
+        self._outgoing.loaded(index, loaded)
+        return self._pump_checkpoint(self._outgoing) if self.may_send else []
 
     def _is_far_behind(self) -> bool:
         """Whether the peer lacks so much that a checkpoint is cheaper."""

@@ -63,7 +63,6 @@ from tests.support.replicas.replicas import (
     living,
     scratch_folder,
 )
-from transport.space_sync import frames
 
 CHECKPOINT = b"\x05" * 16
 FLUSHES_EACH_COMMIT = 2
@@ -512,14 +511,14 @@ def test_large_shards_and_bodies_come_in_pieces() -> None:
         check_rebuilt(taker)
 
 
-def test_many_long_texts_fit_into_frames() -> None:
+def test_many_long_texts_are_spread_over_parts() -> None:
     """Texts are quick to take in, so the size of a part is limited as well."""
     roll = dice("long")
     with running(1) as (giver,):
         write(giver, *(PutNode(f"{n}", "x") for n in range(8)))
         write(giver, *(PutBody(f"{n}", roll(200_000).hex()) for n in range(8)))
 
-        assert max(map(len, checkpoint_of(giver))) <= frames.MAX_PART_BYTES
+        assert max(map(len, checkpoint_of(giver))) <= 512 * 1024
 
 
 def test_a_checkpoint_is_of_one_moment() -> None:

@@ -2,6 +2,7 @@
 
 import pytest
 
+from crdt.envelopes.checkpoint_part import MAX_PART_BYTES
 from crdt.ids import DeviceId
 from tests.support.links.sessions import (
     DIGEST,
@@ -13,11 +14,21 @@ from tests.support.links.sessions import (
     opened,
     started,
 )
-from transport.space_sync.actions import Action, Holdings, Load, Send
+from transport.space_sync.actions import (
+    Action,
+    Checkpoint,
+    Holdings,
+    Load,
+    LoadCheckpointPart,
+    LoadedPart,
+    Send,
+)
 from transport.space_sync.frames import (
     Acknowledge,
     Changed,
+    CheckpointAccept,
     CheckpointOffer,
+    CheckpointPart,
     Condition,
     Envelopes,
 )
@@ -155,3 +166,23 @@ def test_who_was_away_for_long_gets_a_checkpoint(
     actions = session.receive(hello(there), 0)
 
     assert bool(of_kind(actions, CheckpointOffer)) == is_offered
+
+
+def test_a_part_larger_than_the_window_is_sent_alone() -> None:
+    """The peer would end the session otherwise. Small parts do not wait."""
+    session, sizes = opened({ME: MANY_ENVELOPES + 1}), (10, 10, MAX_PART_BYTES, 10)
+    session.receive(CheckpointAccept(), 0)
+    actions = session.checkpoint_written(Checkpoint(bytes(16), 0, len(sizes)), 0)
+
+    def indexes(actions):
+        """Answer each load; return the indexes of the parts that are sent."""
+        found = [each.index for each in of_kind(actions, CheckpointPart)]
+        for load in of_kind(actions, LoadCheckpointPart):
+            loaded = LoadedPart(bytes(sizes[load.index]), len(sizes))
+            found += indexes(session.checkpoint_part_loaded(load.index, loaded, 0))
+        return found
+
+    assert indexes(actions) == [0, 1]
+    assert indexes(session.receive(Acknowledge(10, {}), 0)) == []
+    assert indexes(session.receive(Acknowledge(20, {}), 0)) == [2]
+    assert indexes(session.receive(Acknowledge(sum(sizes[:3]), {}), 0)) == [3]
