@@ -35,6 +35,8 @@ _PR_SET_DUMPABLE: Final = 4
 _M_ARENA_MAX: Final = -8
 _GET_FLAGS, _POINT_TO_POINT, _RUNNING = 0x8913, 0x10, 0x40
 """`SIOCGIFFLAGS`, `IFF_POINTOPOINT` and `IFF_RUNNING` of netdevice(7)."""
+_IPPROTO_TCP, _TCP_NOTSENT_LOWAT = 6, 25
+"""Of tcp(7). A Python that was built for an old glibc lacks the name of the option."""
 _NEWS_OF_ADDRESSES: Final = 0x1 | 0x10 | 0x100
 """The groups `RTMGRP_LINK`, `_IPV4_IFADDR` and `_IPV6_IFADDR` of rtnetlink(7)."""
 _IS_COMPLETE: Final = 0x2
@@ -349,3 +351,10 @@ def _table(name: str) -> list[list[str]]:
     except OSError:
         return []
     return [line.split() for line in lines[1:]]
+
+
+def limit_unsent(connection: "socket.socket", size: int) -> None:
+    """Limit the unsent data that the kernel buffers for a TCP connection to `size`
+    bytes.
+    """
+    connection.setsockopt(_IPPROTO_TCP, _TCP_NOTSENT_LOWAT, size)

@@ -11,11 +11,14 @@ from collections.abc import Callable, Mapping
 from contextlib import suppress
 from functools import cache
 from pathlib import Path
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from fractality_client.platform import posix
 from fractality_client.platform.not_linux import *  # noqa: F403
 from fractality_client.platform.posix import *  # noqa: F403
+
+if TYPE_CHECKING:
+    import socket
 
 assert sys.platform != "win32"  # noqa: S101  # for the type checker
 
@@ -35,6 +38,7 @@ setattrlist(2) takes no length.
 """
 _NOT_THROUGH_LINK: Final = 1
 """`FSOPT_NOFOLLOW`."""
+_IPPROTO_TCP, _TCP_NOTSENT_LOWAT = 6, 0x201
 _OPEN_FILES: Final = 10_240
 """`OPEN_MAX`; a program starts with 256."""
 _HANDLERS: Final = (
@@ -202,6 +206,10 @@ def user_language() -> str:
 
 def is_on_battery() -> bool:
     return "'Battery Power'" in _output("/usr/bin/pmset", "-g", "batt")
+
+
+def limit_unsent(connection: "socket.socket", size: int) -> None:
+    connection.setsockopt(_IPPROTO_TCP, _TCP_NOTSENT_LOWAT, size)
 
 
 def _output(*command: str) -> str:

@@ -187,15 +187,6 @@ def claim_port(listening: "socket.socket") -> None:
     listening.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
 
 
-def limit_unsent(connection: "socket.socket", size: int) -> None:
-    """Limit the unsent data that the kernel buffers for a TCP connection to `size`
-    bytes.
-    """
-    import socket
-
-    connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NOTSENT_LOWAT, size)
-
-
 def prepare_command() -> None:
     """Configure the standard streams to handle any Unicode text."""
 
