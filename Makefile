@@ -19,7 +19,7 @@ COMPARED := bench/compare/node_modules/.package-lock.json
 SITE := daemon/page/site/index.html
 NODE_PACKAGES := page/node_modules/.package-lock.json
 API_TYPES := page/src/api/schema.ts
-RELEASES := 52c76a9 501b8976 179f0aa1 2a6fb3dd badd9df9 a8584339 de7ff7c9 d4277381 0e3e74fa a583cb99
+RELEASES := 52c76a9 501b8976 179f0aa1 2a6fb3dd badd9df9 a8584339 de7ff7c9 d4277381 0e3e74fa a583cb99 dee49cae
 PACKAGES := consensus crdt daemon fractality fractality_client relay transport
 SYSTEMS := linux win32 darwin
 UNITS := $(wildcard systemd/*/*.service)
@@ -29,8 +29,6 @@ FOR_SYSTEMD := systemd libpam-systemd dbus-user-session gnome-keyring libsecret-
 OUTPUT_SYNC := $(if $(filter output-sync,$(.FEATURES)),--output-sync)
 IN_PARALLEL := --no-print-directory --jobs 3 $(OUTPUT_SYNC)
 RUN_TESTS := PYTHONASYNCIODEBUG=1 scripts/tests $(PYTHON_HERE) --maxfail=5 --cpu-times=20 -rfEs
-# ROOM is the former name of PACKAGE.
-PACKAGE ?= $(ROOM)
 
 export PATH := $(CURDIR)/$(VENV)/nodejs/bin:$(PATH)
 
