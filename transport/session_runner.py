@@ -13,8 +13,7 @@ Rules of this file:
    session's flow control.
 4. When a session ends, its last frames have `FAREWELL_SECONDS` to be sent. Then the
    link is closed.
-5. Frames of unknown kinds are ignored, up to a rate limit.
-6. A session cannot monopolise the event loop: after each call of `expire`, other tasks
+5. A session cannot monopolise the event loop: after each call of `expire`, other tasks
    get `REST_SECONDS`, even if the session is due again.
 """
 
@@ -27,17 +26,13 @@ from typing import Final, Generic, Protocol, TypeAlias, TypeVar
 import msgspec
 
 from crdt.errors import DiskFullError, MalformedError, PeerError
-from transport.frame_codec import UnknownVersionError
 from transport.link import Link, LinkClosedError, LinkEnd
-from transport.rate_limit import TokenBucket
+from transport.protocol import OtherProtocolError
 from transport.waiting import wait_at_most
 
 MAX_WAITING_BYTES: Final = 2 * 1024 * 1024
 FAREWELL_SECONDS: Final = 2.0
 REST_SECONDS: Final = 0.005
-UNKNOWN_BURST: Final = 1000
-UNKNOWN_PER_SECOND: Final = 100
-"""The rate limit for unknown frames, which newer versions may send; more is a flood."""
 LOOK_SECONDS: Final = 0.5
 """The longest time between two checks in `wait_quiet`."""
 
@@ -73,7 +68,8 @@ class RunnableSession(Protocol[_FrameIn, _ActionOut, _CauseIn]):
 class Faults(msgspec.Struct, Generic[Cause], frozen=True):
     """The causes, in the session's own type, with which the runner can end it."""
 
-    version: Cause
+    peer_older: Cause
+    peer_newer: Cause
     malformed: Cause
     flooded: Cause
     disk_full: Cause
@@ -88,7 +84,7 @@ class SessionRunner(Generic[Frame, Action, Cause]):
         link: Link,
         clock_ms: Callable[[], int],
         *,
-        decode: Callable[[bytes], Frame | None],
+        decode: Callable[[bytes], Frame],
         perform: Callable[[Action], None],
         faults: Faults[Cause],
     ) -> None:
@@ -99,7 +95,6 @@ class SessionRunner(Generic[Frame, Action, Cause]):
         self._decode = decode
         self._perform_one = perform
         self._faults = faults
-        self._unknown = TokenBucket(UNKNOWN_BURST, UNKNOWN_PER_SECOND, clock_ms())
         self._control = _SendQueue()
         self._bulk = _SendQueue()
         self._writings: asyncio.Queue[tuple[Work[Action], Cause]] = asyncio.Queue()
@@ -210,16 +205,13 @@ class SessionRunner(Generic[Frame, Action, Cause]):
             encoded = await self._link.receive()
             try:
                 frame = self._decode(encoded)
-            except UnknownVersionError:
-                self.stop(self._faults.version)
+            except OtherProtocolError as error:
+                faults = self._faults
+                self.stop(faults.peer_older if error.is_older else faults.peer_newer)
             except MalformedError:
                 self.stop(self._faults.malformed)
             else:
-                now_ms = self._clock_ms()
-                if frame is not None:
-                    self.perform(self._session.receive(frame, now_ms))
-                elif not self._unknown.take(now_ms):
-                    self.stop(self._faults.flooded)
+                self.perform(self._session.receive(frame, self._clock_ms()))
 
     async def _write(self) -> None:
         while True:

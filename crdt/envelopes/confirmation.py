@@ -58,7 +58,9 @@ class Confirmation(msgspec.Struct, frozen=True, array_like=True):
     digest: Bytes32 | None
     """`digest_tag` of its graph by the key of `epoch`; None if changes are unsealed."""
     files: ConfirmedFiles | None = None
-    """Absent before 0.10.0."""
+    """None until the device has listed its attachments."""
+    protocol: Annotated[int, msgspec.Meta(ge=1, le=255)] = 1
+    """The protocol number of the confirming device."""
 
     def says_same(self, other: "Confirmation | None") -> bool:
         """Whether two confirmations are equal apart from their times."""
@@ -96,12 +98,6 @@ def digest_tag(epoch: EpochKey, digest: bytes) -> bytes:
     return derive(epoch.secret, "folder digest", context=digest)
 
 
-def encode_with_files(record: msgspec.Struct) -> bytes:
-    """Encode a confirmation or manifest; omit its final `ConfirmedFiles` if None."""
-    *fields, files = msgspec.structs.astuple(record)
-    return msgspec.msgpack.encode(fields if files is None else record)
-
-
 def seal_confirmation(
     confirmation: Confirmation,
     space: SpaceId,
@@ -111,7 +107,7 @@ def seal_confirmation(
 ) -> bytes:
     """Return the bytes for a relay. `salt` is 32 fresh random bytes."""
     key = _key(space, epoch, signer.public_key, salt)
-    sealed = seal_once(key, encode_with_files(confirmation))
+    sealed = seal_once(key, msgspec.msgpack.encode(confirmation))
     record = SealedConfirmation(1, signer.public_key, epoch.id, salt, sealed)
     signed = msgspec.msgpack.encode(record)
     return signed + signer.sign(Domain.CONFIRMATION, signed)

@@ -158,7 +158,9 @@ class PeerNotes(msgspec.Struct, frozen=True, array_like=True):
     held_back: int = 0
     """The last local envelope that the peer held back; it may have it by now."""
     version: str | None = None
-    """The Fractality version that the peer last reported."""
+    """Unused. Stored notes have it, and their fields are positional."""
+    protocol: int | None = None
+    """The peer's protocol number when it was last heard from."""
 
 
 _UNCHECKED: Final = "handed over "

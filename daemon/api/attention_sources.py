@@ -30,10 +30,6 @@ _FILES_APART: Final = Message(
     "attention.files_apart.fix",
     "Let both devices sync again. Files above 64 MiB need both online together.",
 )
-_FILES_UNCONFIRMED: Final = Message(
-    "attention.files_unconfirmed.fix",
-    "Update Fractality there, or have both devices online together.",
-)
 _MOST_CONFLICTS: Final = 100
 
 
@@ -140,8 +136,6 @@ def _devices(service: ScopedService) -> Iterator[Attention]:
             is_apart = each.files.is_pending and each.link is None
             fix = each.fix or (_FILES_APART if is_apart else None)
             yield Attention("waiting", kind, each.name, cause, fix)
-        elif each.files.unconfirmed:
-            yield Attention("notice", kind, each.name, files, _FILES_UNCONFIRMED)
     for removed, member in view.ignored_removals():
         cause, fix = explain_ignored_removal(removed, member)
         # Only one's own devices are paired again.

@@ -18,7 +18,6 @@ from crdt.ids import format_id
 from crdt.read_model.changes import read_node_events
 from crdt.store.database import CIPHER
 from crdt.store.programs import Program
-from crdt.store.sources.note_rules import is_upgraded
 from daemon.access.programs import NotGrantedError
 from daemon.api.attention import attention_documents
 from daemon.api.attention_shapes import AttentionDocument
@@ -218,8 +217,6 @@ async def get_status(call: Call) -> web.Response:
             relay=_relay_status(service.devices.relays()),
             after_upgrade=[
                 *service.devices.steps_after_upgrade([c.name for c in circles]),
-                *service.wikilinks.upgrade.advice,
-                *_merge_advice(service.devices.others()),
                 *await trash_notice(service),
             ],
             pending_erasures=await service.read(lambda r: r.pending_erasures()),
@@ -235,21 +232,6 @@ async def get_status(call: Call) -> web.Response:
             ),
         )
     )
-
-
-def _merge_advice(devices: Sequence[DeviceReport]) -> Iterator[str]:
-    """Name the devices that are known to merge by the rules of an earlier release."""
-    older = [
-        each.name
-        for each in devices
-        if each.version and not is_upgraded(each.version, since=(0, 10))
-    ]
-    if older:
-        yield (
-            "Versions before 0.10.0 can merge offline edits wrongly, without a"
-            " conflict. This device corrects such a merge, unless the note is edited"
-            f" there first. Update Fractality on {', '.join(sorted(older))}."
-        )
 
 
 def _paused(call: Call) -> Iterator[PausedPart]:

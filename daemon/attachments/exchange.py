@@ -348,8 +348,7 @@ class FileExchange(RunningPart, MeshListener):
         if peer not in self._giving:
             return
         try:
-            if (said := _decoded(frame)) is not None:
-                self._perform(self._answer(peer, said))
+            self._perform(self._answer(peer, _decoded(frame)))
         except PeerError:
             self._peers.break_off(peer)
 
@@ -567,8 +566,8 @@ class FileExchange(RunningPart, MeshListener):
         return self._clocks.steady_ms()
 
 
-def _decoded(frame: FileNews | FilePiece) -> FileFrame | None:
-    """Decode a frame's content; return None if it may be ignored.
+def _decoded(frame: FileNews | FilePiece) -> FileFrame:
+    """Decode a frame's content.
 
     Raises `MalformedError`, also if a `FilePiece` contains no piece: that would bypass
     the limits on the number and size of announcements.

@@ -3,8 +3,6 @@
 Specification: docs/protocol/vectors.md. Rules of this file:
 1. A device gets only the vectors that it requests, for texts that it already has.
 2. Every wait for another device has a time limit.
-3. A device that has sent no `EmbeddingState` gets none after the first: it may be of a
-   release that does not know these frames.
 """
 
 import asyncio

@@ -45,11 +45,10 @@ from fractality_client import platform
 from transport.lifetime import ended_with, run_apart
 
 
-async def open_wikilinks(store: OpenStore, mesh: Mesh) -> Wikilinks:
+async def open_wikilinks(store: OpenStore) -> Wikilinks:
     """Start to derive edges from the links in texts."""
     links = Wikilinks(store.owner, store.clocks)
     store.listeners.append(links.committed)
-    mesh.register(links.upgrade)
     return await store.parts.enter_async_context(links)
 
 

@@ -169,7 +169,7 @@ async def _open_service(
     notices = Notices(store.events.is_awaited)
     mesh = await make_mesh(store, notices)
     mesh.register(coordinator)
-    wikilinks = await open_wikilinks(store, mesh)
+    wikilinks = await open_wikilinks(store)
     link_reader = await open_link_reader(store)
     live = await open_live(store, mesh)
     meaning = await open_meaning(store, mesh)

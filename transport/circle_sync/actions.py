@@ -43,9 +43,11 @@ class CircleEnd(MessageEnum):
     FOREIGN_CIRCLE = Message(
         "session_end.other_circle", "the devices are of different circles"
     )
-    VERSION = Message(
-        "session_end.other_version",
-        "the devices speak different versions of the protocol",
+    PEER_OLDER = Message(
+        "session_end.peer_older", "it runs an older version of Fractality"
+    )
+    PEER_NEWER = Message(
+        "session_end.peer_newer", "it runs a newer version of Fractality"
     )
     MALFORMED = Message(
         "session_end.malformed_frame", "the device sent a malformed frame"
@@ -200,7 +202,8 @@ FAREWELLS: Final = {
     CircleEnd.STOPPED: CircleFarewell.CLOSING,
     CircleEnd.REMOVED: CircleFarewell.REMOVED,
     CircleEnd.FOREIGN_CIRCLE: CircleFarewell.FOREIGN_CIRCLE,
-    CircleEnd.VERSION: CircleFarewell.VERSION,
+    CircleEnd.PEER_OLDER: CircleFarewell.VERSION,
+    CircleEnd.PEER_NEWER: CircleFarewell.VERSION,
     CircleEnd.DISK_FULL: CircleFarewell.DISK_FULL,
     CircleEnd.STALLED: CircleFarewell.STALLED,
 }
@@ -211,7 +214,6 @@ END_CAUSES: Final = {
     CircleFarewell.BROKEN_RULES: CircleEnd.REJECTED,
     CircleFarewell.DISK_FULL: CircleEnd.DISK_FULL_THERE,
     CircleFarewell.STALLED: CircleEnd.STALLED,
-    CircleFarewell.VERSION: CircleEnd.VERSION,
     CircleFarewell.FOREIGN_CIRCLE: CircleEnd.FOREIGN_CIRCLE,
 }
 """Why the session ends when the peer says a farewell; otherwise `PEER_LEFT`."""

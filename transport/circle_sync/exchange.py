@@ -192,7 +192,8 @@ class CircleExchange:
 
 
 _FAULTS: Final = Faults(
-    version=CircleEnd.VERSION,
+    peer_older=CircleEnd.PEER_OLDER,
+    peer_newer=CircleEnd.PEER_NEWER,
     malformed=CircleEnd.MALFORMED,
     flooded=CircleEnd.FLOODED,
     disk_full=CircleEnd.DISK_FULL,

@@ -14,7 +14,6 @@ from crdt.decoding import Bytes8, Bytes32
 from crdt.ids import CircleId
 from transport.frame_codec import decode_frame, encode_message
 
-VERSION: Final = 1
 MAX_PAYLOAD_BYTES: Final = 65 * 1024
 """64 KiB, or one statement of that size with its framing."""
 MAX_FRAME_BYTES: Final = MAX_PAYLOAD_BYTES + 1024
@@ -24,7 +23,6 @@ ID_BYTES: Final = 32
 KEY_BYTES: Final = 4 + ID_BYTES
 MAX_RULE_BYTES: Final = 32
 MAX_COUNT: Final = 2**53 - 1
-_FORWARD_SIGNAL: Final = 64
 MAX_FORWARDED_BYTES: Final = 8 * 1024
 
 
@@ -32,8 +30,6 @@ class CircleFarewell(IntEnum):
     """Why a device ends a session, as it tells the peer. People may read it."""
 
     CLOSING = 0
-    RESERVED = 1
-    """No longer sent; a receiver treats it as `CLOSING`."""
     REMOVED = 2
     """The member who receives this farewell was removed, or left the circle."""
     BROKEN_RULES = 3
@@ -50,7 +46,6 @@ _Bound: TypeAlias = Annotated[bytes, msgspec.Meta(max_length=KEY_BYTES)]
 _Packed: TypeAlias = Annotated[bytes, msgspec.Meta(max_length=MAX_FRAME_BYTES)]
 _Count: TypeAlias = Annotated[int, msgspec.Meta(ge=0, le=MAX_COUNT)]
 _Number: TypeAlias = Annotated[int, msgspec.Meta(ge=0, le=2**32 - 1)]
-_Version: TypeAlias = Annotated[int, msgspec.Meta(ge=0, le=255)]
 _Rule: TypeAlias = Annotated[str, msgspec.Meta(max_length=MAX_RULE_BYTES)]
 _Keys: TypeAlias = Annotated[
     tuple[_Key, ...], msgspec.Meta(min_length=1, max_length=MAX_NAMES)
@@ -138,10 +133,8 @@ NameRange: TypeAlias = Split | Listed | Wanted
 
 
 class Hello(_Frame, frozen=True, tag=0):
-    """The first frame of each side: its circle, versions and the state of its sets."""
+    """The first frame of each side: its circle, and the state of its sets."""
 
-    versions: tuple[_Version, _Version]
-    """The lowest and the highest version of frames that the sender supports."""
     circle: Annotated[CircleId, msgspec.Meta(min_length=32, max_length=32)]
     run: Bytes8
     """Random, new for each start of the sender's process."""
@@ -203,7 +196,7 @@ class Bye(_Frame, frozen=True, tag=7):
     farewell: CircleFarewell
 
 
-class ForwardSignal(_Frame, frozen=True, tag=_FORWARD_SIGNAL):
+class ForwardSignal(_Frame, frozen=True, tag=64):
     """An offer or answer for another device. Releases up to 0.9.0 ignore it."""
 
     content: Annotated[bytes, msgspec.Meta(max_length=MAX_FORWARDED_BYTES)]
@@ -228,17 +221,12 @@ def encode(frame: CircleFrame) -> bytes:
         while fields[-1] is None:  # sets that the sender does not know
             fields = fields[:-1]
         frame = msgspec.structs.replace(frame, state=fields)
-    return encode_message(VERSION, frame)
+    return encode_message(frame)
 
 
-def decode(encoded: bytes) -> CircleFrame | None:
-    """Return the frame, or None if its kind is unknown and may be ignored.
-
-    Raises `UnknownVersionError` or `MalformedError`.
-    """
-    return decode_frame(
-        VERSION, _DECODER, encoded, max_bytes=MAX_FRAME_BYTES, known=(_FORWARD_SIGNAL,)
-    )
+def decode(encoded: bytes) -> CircleFrame:
+    """Return the frame. Raises `OtherProtocolError` or `MalformedError`."""
+    return decode_frame(_DECODER, encoded, max_bytes=MAX_FRAME_BYTES)
 
 
 _DECODER: Final[msgspec.msgpack.Decoder[CircleFrame]] = msgspec.msgpack.Decoder(

@@ -30,7 +30,6 @@ from transport.circle_sync.actions import (
 )
 from transport.circle_sync.comparing import SetComparison
 from transport.circle_sync.frames import (
-    VERSION,
     Acknowledge,
     Announce,
     Bye,
@@ -101,8 +100,7 @@ class CircleSession:
         """Send our Hello."""
         name = self.name
         here = self._status.here
-        versions = (VERSION, VERSION)
-        hello = Hello(versions, name.circle, name.run, name.serial, self._rule, here)
+        hello = Hello(name.circle, name.run, name.serial, self._rule, here)
         return [Send(hello)]
 
     @property
@@ -164,9 +162,6 @@ class CircleSession:
     def _handle_hello(self, hello: Hello, now_ms: int) -> ActionsOrEnd:
         if hello.circle != self.name.circle:
             return CircleEnd.FOREIGN_CIRCLE
-        lowest, highest = hello.versions
-        if not lowest <= VERSION <= highest:
-            return CircleEnd.VERSION
         self.phase = CirclePhase.OPEN
         self.greeted = Greeted(hello.rule)
         self._status.there = hello.state

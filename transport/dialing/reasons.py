@@ -70,7 +70,8 @@ class RelayFailure(MessageEnum):
         "relay.not_authenticated", "what answered could not prove to be the relay"
     )
     BROKE_OFF = Message("relay.connection_lost", "the connection to the relay was lost")
-    VERSION = Message("relay.newer_version", "the relay is newer than this program")
+    OLDER = Message("relay.older_version", "the relay is older than this program")
+    NEWER = Message("relay.newer_version", "the relay is newer than this program")
     MALFORMED = Message(
         "relay.protocol_error",
         "the relay and this program do not understand each other",
@@ -357,14 +358,13 @@ FIXES: Final[Mapping[FailureCause | RelayFailure, str]] = {
     ),
     FailureCause.BLOCKED: Message(
         "dial.blocked.fix",
-        "Update Fractality on both devices: from 0.3.0 on, a connection needs only the"
-        " port that answered. With 'is_relay_only', check the TURN server.",
+        "Check that a firewall lets connections through to the port that answered. With"
+        " 'is_relay_only', check the TURN server.",
     ),
     FailureCause.NOT_PASSED: Message(
         "dial.not_relayed.fix",
-        "The routers allow no direct connection. From 0.3.0 on, a relay forwards the"
-        " traffic: update both devices and the relay, or ask its operator about its"
-        " limits.",
+        "The routers allow no direct connection, and the relay did not forward the"
+        " traffic. Ask its operator about its limits.",
     ),
     RelayFailure.UNREACHABLE: Message(
         "relay.unreachable.fix",
@@ -402,7 +402,11 @@ FIXES: Final[Mapping[FailureCause | RelayFailure, str]] = {
         " add'.",
     ),
     RelayFailure.BROKE_OFF: _TRY_LATER,
-    RelayFailure.VERSION: Message(
+    RelayFailure.OLDER: Message(
+        "relay.older_version.fix",
+        "Update Fractality on the relay, or ask its operator to. Nothing is lost.",
+    ),
+    RelayFailure.NEWER: Message(
         "relay.newer_version.fix", "Update Fractality on this device."
     ),
     RelayFailure.MALFORMED: Message(

@@ -11,9 +11,10 @@ import msgspec
 from crdt.confidential import Confidential
 from crdt.decoding import Bytes16, Bytes32
 from transport.file_sync.piece_tree import HASH_BYTES, PIECE_BYTES
-from transport.frame_codec import FIRST_IGNORABLE_KIND, decode_frame, encode_message
+from transport.frame_codec import decode_frame, encode_message
 
 VERSION: Final = 1
+"""These frames are also stored at relays."""
 MAX_FILE_BYTES: Final = 64 * 1024 * 1024 * 1024
 MAX_PIECES: Final = MAX_FILE_BYTES // PIECE_BYTES
 MAX_PROOF_BYTES: Final = HASH_BYTES * (MAX_PIECES - 1).bit_length()
@@ -90,7 +91,7 @@ class HashesGiven(_Frame, frozen=True, tag=6):
     hashes: Annotated[tuple[Bytes32, ...], msgspec.Meta(max_length=MAX_TOLD)]
 
 
-class HashesOffered(_Frame, frozen=True, tag=FIRST_IGNORABLE_KIND):
+class HashesOffered(_Frame, frozen=True, tag=64):
     """The sender answers `HashesWanted`. It says so before it lists its files."""
 
 
@@ -107,21 +108,12 @@ FileFrame: TypeAlias = (
 
 
 def encode(frame: FileFrame) -> bytes:
-    return encode_message(VERSION, frame)
+    return encode_message(frame, version=VERSION)
 
 
-def decode(encoded: bytes) -> FileFrame | None:
-    """Return the frame, or None if its kind is unknown and may be ignored.
-
-    Raises `UnknownVersionError` or `MalformedError`.
-    """
-    return decode_frame(
-        VERSION,
-        _DECODER,
-        encoded,
-        max_bytes=MAX_FRAME_BYTES,
-        known=[FIRST_IGNORABLE_KIND],
-    )
+def decode(encoded: bytes) -> FileFrame:
+    """Return the frame, or raise `MalformedError`."""
+    return decode_frame(_DECODER, encoded, max_bytes=MAX_FRAME_BYTES, version=VERSION)
 
 
 _DECODER: Final[msgspec.msgpack.Decoder[FileFrame]] = msgspec.msgpack.Decoder(FileFrame)

@@ -9,7 +9,6 @@ from enum import IntEnum
 from typing import Final
 
 from crdt.circle_records.box_keys import BoxKeys, SealedItem
-from crdt.errors import MalformedError
 from crdt.ids import DeviceId
 from transport.file_sync.frames import (
     FileFrame,
@@ -69,8 +68,4 @@ def seal_piece(keys: BoxKeys, name: bytes, piece: PieceGiven, size: int) -> Seal
 
 def open_left(keys: BoxKeys, item: SealedItem) -> FileFrame:
     """Decrypt a mailbox item to its frame, or raise a `PeerError`."""
-    said = decode(keys.open(item).content)
-    if said is None:
-        detail = "A relay has something about files that a later program has left."
-        raise MalformedError(detail)
-    return said
+    return decode(keys.open(item).content)

@@ -5,12 +5,12 @@ envelopes and parts of checkpoints prove themselves.
 """
 
 from collections.abc import Sequence
-from typing import Annotated, Final, Literal, TypeAlias
+from typing import Annotated, Final, TypeAlias
 
 import msgspec
 
-from crdt.decoding import Bytes16, Bytes32, is_of_later_version, read_msgpack
-from crdt.envelopes.confirmation import Confirmation, ConfirmedFiles, encode_with_files
+from crdt.decoding import Bytes16, Bytes32, read_msgpack
+from crdt.envelopes.confirmation import Confirmation, ConfirmedFiles
 from crdt.errors import MalformedError
 from crdt.ids import DeviceId
 from crdt.keys.crypto import (
@@ -20,8 +20,8 @@ from crdt.keys.crypto import (
     verify_signature,
 )
 from crdt.vectors import MAX_SEQUENCE, VersionVector
+from transport.protocol import PROTOCOL
 
-VERSION: Final = 1
 MAX_HOLDERS: Final = 1024
 MAX_FILES: Final = 16_384
 MAX_STATEMENT_FILES: Final = 8
@@ -65,12 +65,23 @@ class CheckpointFiles(msgspec.Struct, frozen=True, array_like=True):
         return sum(each.size for each in self.files)
 
 
-class Manifest(msgspec.Struct, frozen=True, array_like=True):
-    """A device's version vector, and the list of its files in the transfer folder."""
+class ManifestWriter(msgspec.Struct, frozen=True, array_like=True):
+    """The first fields of a manifest, which are the same in every protocol."""
 
-    version: Literal[1]
+    protocol: Annotated[int, msgspec.Meta(ge=1, le=255)]
+    """The protocol number of the device. A folder has no other handshake."""
     space: Bytes16
     public_key: Bytes32
+
+    @property
+    def device(self) -> DeviceId:
+        """The device that wrote the manifest."""
+        return device_id(self.public_key)
+
+
+class Manifest(ManifestWriter, frozen=True):
+    """A device's version vector, and the list of its files in the transfer folder."""
+
     number: Annotated[int, msgspec.Meta(ge=0, le=2**53)]
     """The manifest's version: the time in ms, but at least the previous number
     plus 1.
@@ -90,11 +101,6 @@ class Manifest(msgspec.Struct, frozen=True, array_like=True):
     missing: Annotated[tuple[Bytes16, ...], msgspec.Meta(max_length=MAX_FILES)]
     """Files that other devices list, but that are long overdue at this device."""
     attachments: ConfirmedFiles | None = None
-
-    @property
-    def device(self) -> DeviceId:
-        """The device that wrote it."""
-        return device_id(self.public_key)
 
     @property
     def files(self) -> list[StoredFile | EnvelopeFile]:
@@ -118,12 +124,13 @@ def confirmation_of(manifest: Manifest) -> Confirmation:
         manifest.epoch,
         manifest.digest,
         manifest.attachments,
+        manifest.protocol,
     )
 
 
 def sign_manifest(manifest: Manifest, signer: SigningKey) -> tuple[bytes, bytes]:
     """Return the records of a manifest's file: the manifest and its signature."""
-    encoded = encode_with_files(manifest)
+    encoded = msgspec.msgpack.encode(manifest)
     return encoded, signer.sign(Domain.FOLDER, encoded)
 
 
@@ -133,24 +140,26 @@ def read_manifest(records: Sequence[bytes]) -> Manifest:
     Raises `NewerManifestError`, `MalformedError` or `ForgedError`. Whether the device
     is a member is up to the caller.
     """
-    if records and is_of_later_version(records[0], VERSION):
-        raise NewerManifestError
     if len(records) != 2:
         raise MalformedError(_NO_FORMAT)
     encoded, signature = records
-    manifest = read_msgpack(_DECODER, encoded, _NO_FORMAT)
-    verify_signature(Domain.FOLDER, manifest.public_key, signature, encoded)
-    return manifest
+    writer = read_msgpack(_WRITER_DECODER, encoded, _NO_FORMAT)
+    verify_signature(Domain.FOLDER, writer.public_key, signature, encoded)
+    if writer.protocol > PROTOCOL:
+        raise NewerManifestError(writer)
+    return read_msgpack(_DECODER, encoded, _NO_FORMAT)
 
 
 class NewerManifestError(MalformedError):
-    """A device writes manifests of a later version into the folder."""
+    """A device with a higher protocol number has written this manifest."""
 
-    def __init__(self) -> None:
+    def __init__(self, writer: ManifestWriter) -> None:
         super().__init__(
             "A file in the folder is of a later version: update this program."
         )
+        self.writer: Final = writer
 
 
 _NO_FORMAT: Final = "A manifest does not follow its format; it was left alone."
 _DECODER: Final = msgspec.msgpack.Decoder(Manifest)
+_WRITER_DECODER: Final = msgspec.msgpack.Decoder(ManifestWriter)

@@ -17,7 +17,7 @@ _SERVER: Final = re.compile(
     r"(https?://[\w.:\[\]-]{1,200})/?(?:#([\w-]{1,128}))?", re.ASCII
 )
 _AMONG_ADDRESSES: Final = "ntfy+"
-"""Marks a server among the addresses of an invitation. Releases up to 0.9.0 skip it."""
+"""Marks a server among the addresses of an invitation."""
 
 
 class NtfyServer(Confidential, frozen=True):

@@ -64,9 +64,13 @@ _TO_JOINER: Final = {
         " {advice}",
         advice=_NEW_CODE,
     ),
-    PairingFault.VERSION: Message(
-        "pairing.other_version",
-        "The devices run different versions of Fractality: update both.",
+    PairingFault.OLDER: Message(
+        "pairing.older_version",
+        "The other device runs an older version: update Fractality there.",
+    ),
+    PairingFault.NEWER: Message(
+        "pairing.newer_version",
+        "The other device runs a newer version: update Fractality on this device.",
     ),
 }
 _WHILE_OPEN: Final = {
@@ -77,9 +81,14 @@ _WHILE_OPEN: Final = {
     PairingFault.FAILED: Message(
         "invitation.not_stored", "A device could not be stored; the log says why."
     ),
-    PairingFault.VERSION: Message(
-        "invitation.other_version",
-        "A device runs another version of Fractality: update both.",
+    PairingFault.OLDER: Message(
+        "invitation.older_version",
+        "A device with an older version tried to join: update Fractality there.",
+    ),
+    PairingFault.NEWER: Message(
+        "invitation.newer_version",
+        "A device with a newer version tried to join: update Fractality on this"
+        " device.",
     ),
 }
 _ALL_BEGUN: Final = Message(
@@ -110,15 +119,6 @@ _AT_THE_END: Final = {
 }
 
 
-def too_old(name: str) -> str:
-    """Return the sentence for a device whose program cannot pair with this one."""
-    return Message(
-        "pairing.too_old",
-        "The other device is too old for this one: update Fractality on {name}.",
-        name=name,
-    )
-
-
 def describe_invitation(invitation: DeviceInvitation) -> str:
     """Return a sentence about the state of an invitation, for the inviting person."""
     cause = invitation.cause
@@ -132,8 +132,6 @@ def describe_invitation(invitation: DeviceInvitation) -> str:
                 "Waiting for a device; tries left: {count}.",
                 count=left,
             )
-            if invitation.outdated is not None:
-                return join_messages((too_old(invitation.outdated), waiting))
             if cause in _WHILE_OPEN:
                 return join_messages((_WHILE_OPEN[cause], waiting))
             return waiting

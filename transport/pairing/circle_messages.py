@@ -26,6 +26,7 @@ from transport.frame_codec import decode_message, encode_message
 from transport.pairing.circle_ticket import SECRET_BYTES
 
 VERSION: Final = 1
+"""Requests and answers can wait at a relay. The ticket has the protocol number."""
 NONCE_BYTES: Final = 16
 MAX_REQUEST_BYTES: Final = 8 * 1024
 """Limits how much a stranger can make the inviter decrypt."""
@@ -131,7 +132,9 @@ def seal_request(
 
     Raises `ForgedError` if the key is invalid.
     """
-    return seal_to(hpke_key, _REQUEST_INFO + circle, encode_message(VERSION, request))
+    return seal_to(
+        hpke_key, _REQUEST_INFO + circle, encode_message(request, version=VERSION)
+    )
 
 
 def open_request(
@@ -141,7 +144,7 @@ def open_request(
     if len(sealed) > MAX_REQUEST_BYTES:
         raise MalformedError(_COMPLAINT)
     plain = open_sealed(hpke_seed, _REQUEST_INFO + circle, sealed)
-    return decode_message(VERSION, _REQUEST_DECODER, plain, _COMPLAINT)
+    return decode_message(_REQUEST_DECODER, plain, _COMPLAINT, version=VERSION)
 
 
 def seal_answer(
@@ -149,7 +152,7 @@ def seal_answer(
 ) -> bytes:
     """Return a sealed answer; raises `ForgedError` if the request's key is invalid."""
     info = _ANSWER_INFO + circle + request.nonce
-    return seal_to(request.hpke_key, info, encode_message(VERSION, answer))
+    return seal_to(request.hpke_key, info, encode_message(answer, version=VERSION))
 
 
 def open_answer(
@@ -158,17 +161,17 @@ def open_answer(
     """Return the inviter's answer to a request, or raise a `PeerError`."""
     info = _ANSWER_INFO + circle + request.nonce
     plain = open_sealed(hpke_seed, info, sealed)
-    return decode_message(VERSION, _ANSWER_DECODER, plain, _COMPLAINT)
+    return decode_message(_ANSWER_DECODER, plain, _COMPLAINT, version=VERSION)
 
 
 def encode_provisioning(provisioning: CircleProvisioning) -> bytes:
     """Return the bytes of provisioning data, which are sent in pieces."""
-    return encode_message(VERSION, provisioning)
+    return encode_message(provisioning, version=VERSION)
 
 
 def decode_provisioning(encoded: bytes) -> CircleProvisioning:
     """Return provisioning data, or raise `MalformedError`."""
-    return decode_message(VERSION, _PROVISIONING_DECODER, encoded, _COMPLAINT)
+    return decode_message(_PROVISIONING_DECODER, encoded, _COMPLAINT, version=VERSION)
 
 
 def provisioning_hash(encoded: bytes) -> bytes:

@@ -13,7 +13,7 @@ import base64
 import binascii
 import hashlib
 from collections.abc import Sequence
-from typing import Annotated, Final, Literal
+from typing import Annotated, Final
 
 import msgspec
 
@@ -22,6 +22,7 @@ from crdt.decoding import Bytes32, is_of_later_version
 from crdt.errors import InvalidError
 from crdt.ids import CircleId
 from fractality_client.messages import Message
+from transport.protocol import PROTOCOL
 
 PREFIX: Final = "fractality-circle-"
 SECRET_BYTES: Final = 16
@@ -30,7 +31,6 @@ MAX_TICKET_CHARACTERS: Final = 8_192
 MAX_FOUNDING_BYTES: Final = 2_048
 MAX_TICKET_ADDRESSES: Final = 8
 MAX_ADDRESS_BYTES: Final = 255
-_VERSION: Final = 2
 _CHECKSUM_LABEL: Final = b"fractality/1 circle ticket\0"
 
 
@@ -39,8 +39,8 @@ class Ticket(
 ):
     """All that a person needs to join a circle."""
 
-    version: Literal[1, 2] = 1
-    """2 if the circle has a preset that 0.9.0 does not know."""
+    protocol: Annotated[int, msgspec.Meta(ge=1, le=PROTOCOL)] = PROTOCOL
+    """The protocol number of the inviting device."""
     founding: Annotated[
         bytes, msgspec.Meta(min_length=1, max_length=MAX_FOUNDING_BYTES)
     ]
@@ -90,6 +90,14 @@ def parse_ticket(text: str) -> Ticket:
 
     Raises `InvalidError` with a sentence for that person.
     """
+    ticket = decode_ticket(text)
+    if ticket.protocol < PROTOCOL:
+        raise InvalidError("ticket", _TOO_OLD)
+    return ticket
+
+
+def decode_ticket(text: str) -> Ticket:
+    """Return a ticket, even one of an earlier protocol, or raise `InvalidError`."""
     if len(text) > MAX_TICKET_CHARACTERS:
         raise InvalidError("ticket", _NO_TICKET)
     plain = "".join(text.split()).lower()
@@ -132,7 +140,7 @@ def _checksum(encoded: bytes) -> bytes:
 
 
 def _complaint(encoded: bytes) -> str:
-    if is_of_later_version(encoded, _VERSION):
+    if is_of_later_version(encoded, PROTOCOL):
         return Message(
             "circle_join.ticket_too_new",
             "it is of a later version: update Fractality to use it",
@@ -144,6 +152,10 @@ _NO_TICKET: Final = Message(
     "circle_join.not_a_ticket",
     "it is not an invitation: an invitation begins with {prefix}",
     prefix=PREFIX,
+)
+_TOO_OLD: Final = Message(
+    "circle_join.ticket_too_old",
+    "it is of an older version: ask its sender to update Fractality, and for a new one",
 )
 _INCOMPLETE: Final = Message(
     "circle_join.ticket_damaged",

@@ -20,7 +20,6 @@ import msgspec
 from crdt.errors import MalformedError
 from crdt.keys.crypto import Randomness
 from crdt.roster.member_names import member_of
-from transport.frame_codec import UnknownVersionError
 from transport.pairing.messages import (
     ATTEMPT_BYTES,
     Confirm,
@@ -30,7 +29,6 @@ from transport.pairing.messages import (
     GrantProvisioning,
     Introduce,
     JoinerMessage,
-    LegacyNewcomer,
     Newcomer,
     PairingFarewell,
     PairingFault,
@@ -45,6 +43,7 @@ from transport.pairing.messages import (
     decode_joiner_message,
     encode,
     encode_content,
+    protocol_fault,
     split_provisioning,
 )
 from transport.pairing.pairing_code import PairingCode
@@ -53,6 +52,7 @@ from transport.pairing.password_agreement import (
     check_joiner_message,
 )
 from transport.pairing.transcript import PairingTranscript
+from transport.protocol import OtherProtocolError
 from transport.rate_limit import TokenBuckets
 
 MAX_TRIES: Final = 5
@@ -142,8 +142,6 @@ class DeviceInvitation(msgspec.Struct):
     soon as another one begins."""
     newcomer: Newcomer | None = None
     """The device that is being admitted, or was."""
-    outdated: str | None = None
-    """The name of the device whose attempt failed last, if its program is too old."""
     _attempts: dict[bytes, _Attempt] = {}
     _shares: TokenBuckets[str] = msgspec.field(
         default_factory=lambda: TokenBuckets(MAX_TRIES_PER_ADDRESS, per_second=0)
@@ -178,8 +176,11 @@ class DeviceInvitation(msgspec.Struct):
         """
         try:
             request = decode_joiner_message(message)
-        except UnknownVersionError:
-            return Reply(encode(Refuse(bytes(ATTEMPT_BYTES), PairingFault.VERSION)))
+        except OtherProtocolError as error:
+            if self.state is InvitationState.OPEN:
+                self.cause = protocol_fault(error)
+            # The joiner reads only the first byte of this answer.
+            return Reply(encode(Refuse(bytes(ATTEMPT_BYTES), PairingFault.FAILED)))
         attempt = self._attempts.get(request.attempt)
         if attempt is not None and attempt.request == message:
             return Reply(attempt.answer)
@@ -243,7 +244,7 @@ class DeviceInvitation(msgspec.Struct):
         if not self.tries_left or not self._shares.take(source, now_ms):
             return Reply(encode(Refuse(hello.attempt, PairingFault.SPENT)))
         check_joiner_message(hello.agreement)
-        self.cause = self.outdated = None
+        self.cause = None
         transcript = PairingTranscript()
         # The try counts before the code is used, so no failure gives a free guess.
         attempt = self._attempts[hello.attempt] = _Attempt(
@@ -294,16 +295,10 @@ class DeviceInvitation(msgspec.Struct):
         self, attempt: _Attempt, request: Introduce, message: bytes
     ) -> InviterAction:
         plain = attempt.transcript.open("joiner", request.sealed)
-        try:
-            newcomer = decode_content(plain, Newcomer)
-        except MalformedError:
-            self.outdated = decode_content(plain, LegacyNewcomer).name
-            return self._refuse(request.attempt, message, PairingFault.VERSION)
-        if newcomer.role != self.proposal.role:
-            # An old joiner would mistake a shared space for its personal one.
-            self.outdated = newcomer.name if self.proposal.role else None
-            return self._refuse(request.attempt, message, PairingFault.VERSION)
-        if newcomer.role and member_of(newcomer.name) != self.proposal.member:
+        newcomer = decode_content(plain, Newcomer)
+        if newcomer.role != self.proposal.role or (
+            newcomer.role and member_of(newcomer.name) != self.proposal.member
+        ):
             return self._refuse(request.attempt, message, PairingFault.CLASH)
         if self._admitting is not None:
             return self._refuse(request.attempt, message, PairingFault.TAKEN)

@@ -17,7 +17,6 @@ import msgspec
 
 from crdt.errors import MalformedError
 from crdt.keys.crypto import Randomness
-from transport.frame_codec import UnknownVersionError
 from transport.pairing.messages import (
     Confirm,
     DeviceProvisioning,
@@ -40,10 +39,12 @@ from transport.pairing.messages import (
     decode_inviter_message,
     encode,
     encode_content,
+    protocol_fault,
 )
 from transport.pairing.pairing_code import PairingCode
 from transport.pairing.password_agreement import PasswordAgreement
 from transport.pairing.transcript import PairingTranscript
+from transport.protocol import OtherProtocolError
 
 
 class JoinerState(Enum):
@@ -128,13 +129,10 @@ class Joiner:
         waiting, self.waiting = self.waiting, JoinerState.NOTHING
         try:
             answer = decode_inviter_message(message)
-        except UnknownVersionError:
-            return JoinFailed(PairingFault.VERSION)
+        except OtherProtocolError as error:
+            return JoinFailed(protocol_fault(error))
         if isinstance(answer, Refuse):
-            if (
-                answer.attempt != self._attempt
-                and answer.cause is not PairingFault.VERSION
-            ):
+            if answer.attempt != self._attempt:
                 raise MalformedError(_OUT_OF_TURN)
             return JoinFailed(answer.cause)
         if _EXPECTED.get(waiting) is not type(answer):

@@ -1,7 +1,7 @@
 """The messages of pairing: format and limits.
 
 Specification: docs/protocol/pairing.md. Golden bytes: tests/vectors/pairing.json.
-Every message is one version byte, followed by a MessagePack array.
+Every message is the protocol number in one byte, followed by a MessagePack array.
 """
 
 from enum import StrEnum
@@ -14,10 +14,10 @@ from crdt.decoding import Bytes16, Bytes32, Bytes64, read_msgpack
 from crdt.errors import MalformedError
 from crdt.ids import has_control_characters
 from crdt.keys.identity import MAX_NAME_BYTES
-from transport.frame_codec import VersionText, decode_message, encode_message
+from transport.frame_codec import decode_message, encode_message
 from transport.pairing.password_agreement import AGREEMENT_BYTES
+from transport.protocol import OtherProtocolError
 
-VERSION: Final = 1
 ATTEMPT_BYTES: Final = 16
 CONFIRMATION_BYTES: Final = 32
 MAX_REQUEST_BYTES: Final = 4096
@@ -58,7 +58,9 @@ class PairingFault(StrEnum):
     TAKEN = "taken"
     CLASH = "clash"
     FAILED = "failed"
-    VERSION = "version"
+    OLDER = "version"
+    """The other device has a lower protocol number."""
+    NEWER = "newer-version"
 
 
 class _Message(
@@ -157,8 +159,6 @@ class Proposal(msgspec.Struct, frozen=True, array_like=True):
     device: Bytes16
     """The inviting device."""
     device_name: _Name
-    version: VersionText = ""
-    """The inviter's software version."""
     role: OfferedRole = ""
     member: Annotated[str, msgspec.Meta(max_length=MAX_NAME_BYTES)] = ""
     """For a shared space, the invitee's name; `person_name` then names the space."""
@@ -172,19 +172,8 @@ class Newcomer(msgspec.Struct, frozen=True, array_like=True):
     name: _Name
     consent: Bytes64
     """The new device's signature under the roster statement that adds it."""
-    version: VersionText = ""
-    """The joiner's software version."""
     role: OfferedRole = ""
-    """The proposal's role. A version without shared spaces sends none."""
-
-
-class LegacyNewcomer(msgspec.Struct, frozen=True, array_like=True):
-    """The `Newcomer` message of release 0.1.0a, which current rosters cannot add."""
-
-    public_key: Bytes32
-    hpke_key: Bytes32
-    client_id: int
-    name: _Name
+    """The proposal's role."""
 
 
 class DeviceProvisioning(Confidential, frozen=True, array_like=True):
@@ -208,13 +197,11 @@ class Receipt(msgspec.Struct, frozen=True, array_like=True):
     is_kept: bool
 
 
-_Content = TypeVar(
-    "_Content", Proposal, Newcomer, LegacyNewcomer, DeviceProvisioning, Receipt
-)
+_Content = TypeVar("_Content", Proposal, Newcomer, DeviceProvisioning, Receipt)
 
 
 def encode(message: AnyMessage) -> bytes:
-    return encode_message(VERSION, message)
+    return encode_message(message)
 
 
 def decode_joiner_message(encoded: bytes) -> JoinerMessage:
@@ -225,6 +212,10 @@ def decode_joiner_message(encoded: bytes) -> JoinerMessage:
 def decode_inviter_message(encoded: bytes) -> InviterMessage:
     """Return an inviter's answer. Raises the same errors as `decode_message`."""
     return _decode(encoded, _INVITER_DECODER, MAX_ANSWER_BYTES)
+
+
+def protocol_fault(error: OtherProtocolError) -> PairingFault:
+    return PairingFault.OLDER if error.is_older else PairingFault.NEWER
 
 
 def split_provisioning(sealed: bytes) -> list[bytes]:
@@ -246,17 +237,11 @@ def encode_content(
     content: Proposal | Newcomer | DeviceProvisioning | Receipt,
 ) -> bytes:
     """Encode the payload of a pairing message, before encryption."""
-    fields = [*msgspec.structs.astuple(content)]
-    while fields[-1] == "":  # texts that later releases have added
-        fields.pop()
-    return msgspec.msgpack.encode(fields)
+    return msgspec.msgpack.encode(content)
 
 
 def decode_content(plain: bytes, kind: type[_Content]) -> _Content:
-    """Return the content that was sealed, or raise `MalformedError`.
-
-    Ignores fields that a later version adds at the end.
-    """
+    """Return the content that was sealed, or raise `MalformedError`."""
     content = read_msgpack(msgspec.msgpack.Decoder(kind), plain, _DROPPED)
     for field in ("name", "person_name", "device_name"):
         name = getattr(content, field, "name")
@@ -275,7 +260,7 @@ def _decode(
 ) -> _Decoded:
     if not encoded or len(encoded) > limit:
         raise MalformedError(_DROPPED)
-    return decode_message(VERSION, decoder, encoded, _DROPPED)
+    return decode_message(decoder, encoded, _DROPPED)
 
 
 _DROPPED: Final = "A message of a pairing does not follow its format; it was dropped."

@@ -33,7 +33,6 @@ class CheckedProvisioning(msgspec.Struct, frozen=True):
     inviter_name: str
     addresses: Sequence[str]
     """The addresses of the inviter."""
-    inviter_version: str = ""
 
 
 def new_device_identity(
@@ -52,7 +51,7 @@ def new_device_identity(
     )
 
 
-def newcomer(proposal: Proposal, identity: Identity, version: str = "") -> Newcomer:
+def newcomer(proposal: Proposal, identity: Identity) -> Newcomer:
     """Return the device's introduction, with its signed consent to join the space."""
     applicant = apply_for(identity, SpaceId(proposal.space))
     return Newcomer(
@@ -60,7 +59,6 @@ def newcomer(proposal: Proposal, identity: Identity, version: str = "") -> Newco
         applicant.hpke_key,
         applicant.name,
         applicant.consent,
-        version,
         proposal.role,
     )
 
@@ -90,7 +88,6 @@ def check_provisioning(
         inviter=DeviceId(proposal.device),
         inviter_name=proposal.device_name,
         addresses=provisioning.addresses,
-        inviter_version=proposal.version,
     )
 
 

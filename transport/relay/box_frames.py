@@ -31,7 +31,6 @@ MAX_PIECE_BYTES: Final = FULL_BYTES + SEAL_BYTES
 """The largest item in a box for attachments."""
 MAX_ITEMS_BYTES: Final = 256 * 1024
 """The total size of the items in one frame. A single item is always allowed."""
-_VERSION: Final = 1
 _COMPLAINT: Final = "A frame about a box does not follow its format or its limits."
 
 _Names: TypeAlias = Annotated[
@@ -127,12 +126,12 @@ BoxAnswer: TypeAlias = (
 
 
 def encode_box_frame(frame: BoxRequest | BoxAnswer) -> bytes:
-    return encode_message(_VERSION, frame)
+    return encode_message(frame)
 
 
 def read_request(encoded: bytes, max_item_bytes: int = MAX_ITEM_BYTES) -> BoxRequest:
     """Return the request of a device, or raise `MalformedError`."""
-    request = decode_message(_VERSION, _REQUEST_DECODER, encoded, _COMPLAINT)
+    request = decode_message(_REQUEST_DECODER, encoded, _COMPLAINT)
     if isinstance(request, StoreItems):
         _check(request.items, max_item_bytes)
     return request
@@ -140,7 +139,7 @@ def read_request(encoded: bytes, max_item_bytes: int = MAX_ITEM_BYTES) -> BoxReq
 
 def read_box_answer(encoded: bytes, max_item_bytes: int = MAX_ITEM_BYTES) -> BoxAnswer:
     """Return the answer of a relay, or raise `MalformedError`."""
-    answer = decode_message(_VERSION, _ANSWER_DECODER, encoded, _COMPLAINT)
+    answer = decode_message(_ANSWER_DECODER, encoded, _COMPLAINT)
     if isinstance(answer, ItemsFetched):
         _check(answer.items, max_item_bytes)
     return answer

@@ -8,16 +8,16 @@ Specification: docs/protocol/relay-link.md.
 """
 
 from enum import IntEnum
-from typing import Annotated, Final, Literal, TypeAlias
+from typing import Annotated, Final, TypeAlias
 
 import msgspec
 
 from crdt.confidential import Confidential
-from crdt.decoding import Bytes16, Bytes32, Bytes64, is_of_later_version, read_msgpack
+from crdt.decoding import Bytes16, Bytes32, Bytes64, read_msgpack
 from crdt.keys.crypto import Domain, SigningKey, verify_signature
 from crdt.keys.identity import Enrolment
 from crdt.roster.statement import MAX_STATEMENT_BYTES
-from transport.frame_codec import UnknownVersionError
+from transport.protocol import PROTOCOL, OtherProtocolError
 from transport.relay.allowances import ALLOWANCES
 from transport.relay.relay_address import MAX_CODE_CHARACTERS
 
@@ -45,15 +45,21 @@ class RefusalCause(IntEnum):
     FULL = 5
 
 
-class RelayWelcome(msgspec.Struct, frozen=True, array_like=True, tag=1):
+class RelayWelcome(msgspec.Struct, frozen=True, array_like=True, tag=PROTOCOL):
     """The first message: the relay's keys, and its proof that it owns the first one.
 
-    The tag is the version of the protocol.
+    The tag is the relay's protocol number.
     """
 
     public_key: Bytes32
     hpke_key: Bytes32
     signature: Bytes64
+
+
+class _AnyWelcome(msgspec.Struct, frozen=True, array_like=True):
+    """The start of a relay's first message, which is the same in every protocol."""
+
+    protocol: int
 
 
 class EnterSpace(msgspec.Struct, frozen=True, array_like=True, tag=0):
@@ -239,11 +245,11 @@ def verify_exporter(
 def read_welcome(encoded: bytes) -> RelayWelcome:
     """Return the first message of a relay.
 
-    Raises `UnknownVersionError` or `MalformedError`.
+    Raises `OtherProtocolError` or `MalformedError`.
     """
-    if is_of_later_version(encoded, _VERSION):
-        detail = "The relay uses a later version of the protocol: update this program."
-        raise UnknownVersionError(detail)
+    protocol = read_msgpack(_PROTOCOL_DECODER, encoded, _COMPLAINT).protocol
+    if protocol != PROTOCOL:
+        raise OtherProtocolError(is_older=protocol < PROTOCOL)
     return read_msgpack(_WELCOME_DECODER, encoded, _COMPLAINT)
 
 
@@ -259,11 +265,11 @@ def read_answer(encoded: bytes) -> VisitAnswer:
 
 def _statement(signer: Signer, exporter: bytes, space: bytes) -> bytes:
     """Return the bytes to sign; for each signer, each part has a fixed length."""
-    return bytes([_VERSION, signer]) + space + exporter
+    return bytes([PROTOCOL, signer]) + space + exporter
 
 
-_VERSION: Final[Literal[1]] = 1
 _COMPLAINT: Final = "A message between a device and a relay is malformed."
+_PROTOCOL_DECODER: Final = msgspec.msgpack.Decoder(_AnyWelcome)
 _WELCOME_DECODER: Final = msgspec.msgpack.Decoder(RelayWelcome)
 _VISIT_DECODER: Final[msgspec.msgpack.Decoder[Visit]] = msgspec.msgpack.Decoder(Visit)
 _ANSWER_DECODER: Final[msgspec.msgpack.Decoder[VisitAnswer]] = msgspec.msgpack.Decoder(

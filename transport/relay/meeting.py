@@ -118,7 +118,7 @@ class Attendance:
         finally:
             del self._waiting[call.id]
 
-    def _receive(self, frame: MeetingFrame | None) -> None:
+    def _receive(self, frame: MeetingFrame) -> None:
         match frame:
             case DevicesArrived(devices) if len(self.present) <= MAX_PRESENT:
                 arrived = frozenset(map(DeviceId, devices))

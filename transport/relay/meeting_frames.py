@@ -20,7 +20,6 @@ LINK: Final = "link"
 """The name of a call that asks for a stream, as at the endpoint."""
 INVITER: Final = DeviceId(bytes(16))
 """Stands for the inviting device in a meeting for pairing."""
-_VERSION: Final = 1
 _MAX_FRAME_BYTES: Final = MAX_BODY_BYTES + 4096
 
 _Body: TypeAlias = Annotated[bytes, msgspec.Meta(max_length=MAX_BODY_BYTES)]
@@ -60,12 +59,12 @@ MeetingFrame: TypeAlias = MeetingCall | MeetingReply | DevicesArrived | DeviceLe
 
 
 def encode_meeting_frame(frame: MeetingFrame) -> bytes:
-    return encode_message(_VERSION, frame)
+    return encode_message(frame)
 
 
-def read_meeting_frame(encoded: bytes) -> MeetingFrame | None:
-    """Decode a frame; None if it is from a newer version. Raises `MalformedError`."""
-    return decode_frame(_VERSION, _DECODER, encoded, max_bytes=_MAX_FRAME_BYTES)
+def read_meeting_frame(encoded: bytes) -> MeetingFrame:
+    """Return the frame, or raise `MalformedError`."""
+    return decode_frame(_DECODER, encoded, max_bytes=_MAX_FRAME_BYTES)
 
 
 _DECODER: Final[msgspec.msgpack.Decoder[MeetingFrame]] = msgspec.msgpack.Decoder(

@@ -17,8 +17,8 @@ from crdt.keys.crypto import Domain, SigningKey, device_id, verify_signature
 from crdt.keys.identity import Identity
 from crdt.roster.statement import consent_message
 from transport.dialing.reasons import RelayFailure
-from transport.frame_codec import UnknownVersionError
 from transport.link import Link
+from transport.protocol import OtherProtocolError
 from transport.relay.allowances import EnteredBox, SpaceDevice
 from transport.relay.failures import REFUSALS, RelayError
 from transport.relay.greeting import (
@@ -325,8 +325,8 @@ def _failure(error: BaseException) -> RelayFailure | None:
     match error:
         case OSError():  # a TimeoutError and a ConnectionError, too
             return RelayFailure.BROKE_OFF
-        case UnknownVersionError():
-            return RelayFailure.VERSION
+        case OtherProtocolError():
+            return RelayFailure.OLDER if error.is_older else RelayFailure.NEWER
         case ForgedError():
             return RelayFailure.NOT_PROVED
         case PeerError():

@@ -97,9 +97,11 @@ class EndCause(MessageEnum):
     FOREIGN_SPACE = Message(
         "session_end.other_space", "the devices are of different spaces"
     )
-    VERSION = Message(
-        "session_end.other_version",
-        "the devices speak different versions of the protocol",
+    PEER_OLDER = Message(
+        "session_end.peer_older", "it runs an older version of Fractality"
+    )
+    PEER_NEWER = Message(
+        "session_end.peer_newer", "it runs a newer version of Fractality"
     )
     MALFORMED = Message(
         "session_end.malformed_frame", "the device sent a malformed frame"

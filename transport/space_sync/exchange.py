@@ -265,7 +265,8 @@ class Exchange:
 
 
 _FAULTS: Final = Faults(
-    version=EndCause.VERSION,
+    peer_older=EndCause.PEER_OLDER,
+    peer_newer=EndCause.PEER_NEWER,
     malformed=EndCause.MALFORMED,
     flooded=EndCause.FLOODED,
     disk_full=EndCause.DISK_FULL,

@@ -14,6 +14,7 @@ from typing import Annotated, Final, TypeAlias
 import msgspec
 
 from crdt.decoding import Bytes8, Bytes16, Bytes32, Bytes64
+from crdt.envelopes.checkpoint_part import MAX_PART_BYTES
 from crdt.envelopes.confirmation import MAX_CONFIRMATION_BYTES
 from crdt.envelopes.envelope import MAX_ENVELOPE_BYTES
 from crdt.ids import CircleId, DeviceId, SpaceId
@@ -22,13 +23,11 @@ from crdt.vectors import MAX_SEQUENCE
 from transport.frame_codec import VersionText, decode_frame, encode_message
 from transport.link import MAX_FRAME_BYTES
 
-VERSION: Final = 1
 MAX_DEVICES: Final = 1024
 MAX_STATEMENTS: Final = 16_384
 MAX_STATEMENTS_BYTES: Final = 256 * 1024
 MAX_ENVELOPES: Final = 1024
 MAX_REFUSALS: Final = 1024
-MAX_PART_BYTES: Final = 1024 * 1024
 MAX_PARTS: Final = 65_536
 MAX_PRESENCE_BYTES: Final = 32 * 1024
 MAX_ADDRESSES: Final = 32
@@ -75,8 +74,6 @@ class Farewell(IntEnum):
     """Why a device ends a session. It is sent to the peer, and users may see it."""
 
     CLOSING = 0
-    RESERVED = 1
-    """No longer sent; a receiver treats it as `CLOSING`."""
     REMOVED = 2
     """The receiver of this farewell was removed from the space."""
     STRANGER = 3
@@ -330,7 +327,7 @@ class Confirmed(_Frame, frozen=True, tag=72):
 
 
 class KeepsConfirmations(_Frame, frozen=True, tag=73):
-    """Says that this relay keeps confirmations, and has sent all that it has."""
+    """Says that this relay has sent all confirmations that it has."""
 
 
 class EmbeddingState(_Frame, frozen=True, tag=74):
@@ -399,18 +396,12 @@ Frame: TypeAlias = SyncFrame | SideFrame | CheckpointWanted
 
 
 def encode(frame: Frame) -> bytes:
-    return encode_message(VERSION, frame)
+    return encode_message(frame)
 
 
-def decode(encoded: bytes) -> Frame | None:
-    """Return the frame, or None if its kind is unknown and may be ignored.
-
-    Raises `UnknownVersionError` or `MalformedError`.
-    """
-    return decode_frame(
-        VERSION, _DECODER, encoded, max_bytes=MAX_FRAME_BYTES, known=_SIDE_KINDS
-    )
+def decode(encoded: bytes) -> Frame:
+    """Return the frame. Raises `OtherProtocolError` or `MalformedError`."""
+    return decode_frame(_DECODER, encoded, max_bytes=MAX_FRAME_BYTES)
 
 
-_SIDE_KINDS: Final = frozenset(range(64, 77))
 _DECODER: Final[msgspec.msgpack.Decoder[Frame]] = msgspec.msgpack.Decoder(Frame)

@@ -113,7 +113,8 @@ TRANSITIONS: Final[Mapping[tuple[State, Cue], State]] = {
 FAREWELLS: Final = {
     EndCause.STOPPED: Farewell.CLOSING,
     EndCause.FOREIGN_SPACE: Farewell.FOREIGN_SPACE,
-    EndCause.VERSION: Farewell.VERSION,
+    EndCause.PEER_OLDER: Farewell.VERSION,
+    EndCause.PEER_NEWER: Farewell.VERSION,
     EndCause.FORKED: Farewell.FORKED,
     EndCause.ROLLED_BACK_HERE: Farewell.ROLLED_BACK,
     EndCause.REMOVED_HERE: Farewell.CLOSING,
@@ -129,7 +130,6 @@ END_CAUSES: Final = {
     Farewell.FORKED: EndCause.COPIED_HERE,
     Farewell.ROLLED_BACK: EndCause.ROLLED_BACK_THERE,
     Farewell.STRANGER: EndCause.STRANGER_HERE,
-    Farewell.VERSION: EndCause.VERSION,
     Farewell.FOREIGN_SPACE: EndCause.FOREIGN_SPACE,
     Farewell.BROKEN_RULES: EndCause.REJECTED,
     Farewell.DISK_FULL: EndCause.DISK_FULL_THERE,

@@ -65,7 +65,7 @@ class DeviceDocument(WithMessages, frozen=True):
     unknown_to: list[str] = msgspec.field(default_factory=list)
     """Of a relay added here: names of the devices that may not know it yet."""
     keeps_confirmations: bool | None = None
-    """For a connected relay: whether it is new enough to store confirmations."""
+    """True for a connected relay."""
     attachments: AttachmentCounts = AttachmentCounts()
 
 
@@ -213,7 +213,7 @@ def device_document(report: DeviceReport) -> DeviceDocument:
         version=report.version,
         through=report.through,
         unknown_to=list(report.unknown_to),
-        keeps_confirmations=report.keeps_confirmations,
+        keeps_confirmations=True if report.role == "relay" and report.link else None,
         attachments=report.files,
     )
 

@@ -16,7 +16,6 @@ from typing import Final
 import msgspec
 from msgspec.structs import replace
 
-from consensus.rule.parameters import Preset
 from crdt.circle_records.card import decode_card
 from crdt.circle_records.items import ItemKind
 from crdt.errors import ConflictError, FractalityError, PeerError
@@ -121,8 +120,6 @@ class Inviting:
         device = self._records.identity.device
         now_ms, secret = self._deps.wall_ms(), self._deps.randomness(SECRET_BYTES)
         ticket = Ticket(
-            # For a later version, 0.9.0 advises an update instead of seeing no ticket.
-            version=2 if self._records.preset is Preset.GRANITE else 1,
             founding=founding_of(self._records.roster).encoded,
             public_key=device.public_key,
             hpke_key=device.hpke_key,

@@ -44,7 +44,12 @@ from transport.pairing.circle_messages import (
     CircleJoinFault,
     CircleProvisioning,
 )
-from transport.pairing.circle_ticket import Ticket, parse_ticket, secret_hash
+from transport.pairing.circle_ticket import (
+    Ticket,
+    decode_ticket,
+    parse_ticket,
+    secret_hash,
+)
 from transport.waiting import first_answer, wait_at_most
 
 logger = logging.getLogger(__name__)
@@ -144,7 +149,7 @@ class WaitingJoins:
         return None
 
     def _begin(self, request: WaitingJoin) -> _Waiting:
-        ticket = parse_ticket(request.ticket)
+        ticket = decode_ticket(request.ticket)
         application = self._deps.application(ticket, request.alias)
         waiting = self._waiting[ticket.circle] = _Waiting(request, application)
         waiting.task = self._tasks.create_task(self._run(waiting))

@@ -139,12 +139,6 @@ class CheckpointSpool:
             spooled.write_next()
         return not spooled.is_whole and spooled.failure is None
 
-    def finished(self, checkpoint: bytes) -> Checkpoint:
-        """Write all parts of a checkpoint that has begun; raises what `part` raises."""
-        while self.go_on(checkpoint):
-            pass
-        return Checkpoint(checkpoint, 0, self.part(checkpoint, 0).total)
-
     def part(self, checkpoint: bytes, index: int) -> LoadedPart:
         """Return a checkpoint's part, writing it first if necessary.
 

@@ -32,6 +32,7 @@ from daemon.sync.devices.file_status import AttachmentCounts
 from daemon.sync.devices.sessions import Sessions, TellDeviceEvent
 from daemon.sync.devices.space_view import SpaceView
 from daemon.sync.store_and_forward.visits import Visits
+from transport.protocol import PROTOCOL
 from transport.space_sync.actions import Compared
 from transport.space_sync.frames import Confirmed, KeepsConfirmations
 
@@ -48,8 +49,8 @@ MAX_UNREAD: Final = 64
 class _AtRelay(msgspec.Struct):
     """The confirmation state of a relay in its current session."""
 
-    keeps: bool = False
-    """Whether the relay supports confirmations."""
+    has_listed: bool = False
+    """Whether the relay has sent all confirmations that it had."""
     own: Confirmation | None = None
     """This device's confirmation that the relay has stored."""
     sent: Confirmation | None = None
@@ -193,7 +194,7 @@ class Confirmations:
         if known is None:
             return
         if isinstance(frame, KeepsConfirmations):
-            known.keeps = True
+            known.has_listed = True
             self._visits.wake()
             return
         try:
@@ -224,17 +225,10 @@ class Confirmations:
                 view.record(device).unknown_relays.pop(relay, None)
                 self.hear(device, confirmation, view.name(giver))
 
-    def are_kept_by(self, relay: DeviceId) -> bool | None:
-        """Whether a relay keeps confirmations; None while there is no session."""
-        known = self._relays.get(relay)
-        if known is None or not self._sessions.has_agreed(relay):
-            return None
-        return known.keeps
-
     def is_left_at(self, relay: DeviceId) -> bool:
-        """Whether a relay has this device's current confirmation, or supports none."""
+        """Whether a relay has this device's current confirmation."""
         known = self._relays.get(relay)
-        return known is None or not known.keeps or self._own().says_same(known.own)
+        return known is None or self._own().says_same(known.own)
 
     def _send_to_relays(self, *, is_repeated: bool) -> bool:
         """Send a confirmation to each relay that lacks it; return True if none
@@ -244,7 +238,7 @@ class Confirmations:
         lacking = [
             each
             for each in self._relays.keys() & self._sessions.peers & view.others
-            if not self.is_left_at(each)
+            if self._relays[each].has_listed and not self.is_left_at(each)
         ]
         # Others could not tell a copied home from the device itself.
         if not lacking or view.identity.device in view.this_device.forked:
@@ -270,4 +264,5 @@ class Confirmations:
             epoch=epoch.id,
             digest=digest_tag(epoch, holding.digest) if holding.digest else None,
             files=self.own_files(),
+            protocol=PROTOCOL,
         )

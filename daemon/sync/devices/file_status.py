@@ -21,7 +21,7 @@ class AttachmentCounts(msgspec.Struct, frozen=True):
     skipped: int = 0
     """Attachments that it does not keep, because it has a size limit or is a relay."""
     unconfirmed: int = 0
-    """Attachments that it has not reported, and may never report with its version."""
+    """Always 0."""
     incoming: int = 0
     """Attachments that it has, and that this device still has to fetch."""
     only_there: int = 0
@@ -29,7 +29,7 @@ class AttachmentCounts(msgspec.Struct, frozen=True):
 
     @property
     def has_all(self) -> bool:
-        return not (self.missing or self.skipped or self.unconfirmed)
+        return not (self.missing or self.skipped)
 
     @property
     def is_pending(self) -> bool:
@@ -83,14 +83,6 @@ def explain_files(files: AttachmentCounts) -> str:
                 "sync.files_incoming",
                 "it still has to send {count} of its attachments",
                 count=files.incoming,
-            )
-        )
-    if files.unconfirmed:
-        found.append(
-            Message(
-                "sync.files_unconfirmed",
-                "it has not confirmed {count} of the attachments",
-                count=files.unconfirmed,
             )
         )
     return join_messages(found, "; ")

@@ -417,7 +417,6 @@ class Mesh(RunningPart):
             deps.threads,
             deps.spool,
             deps.clocks.wall_ms,
-            is_relay=self.view.is_relay(peer),
         )
 
     def _device(self, device: DeviceId, /) -> Member | None:
@@ -431,8 +430,13 @@ class Mesh(RunningPart):
         member = self.view.member(peer)
         if member is not None and is_relay(member):
             reached = await self.relays.call(member)
-            if reached == FailedDial(RelayFailure.UNKNOWN_HERE):
+            failure = reached.cause if isinstance(reached, FailedDial) else None
+            if failure is RelayFailure.UNKNOWN_HERE:
                 self._sessions.lost(peer)
+            elif failure in {RelayFailure.OLDER, RelayFailure.NEWER}:
+                is_older = failure is RelayFailure.OLDER
+                self.view.record(peer).note_refusal(is_older=is_older)
+                self._tell("sync.state", peer)
             return reached
         return await self._connector.dialler.call(peer, steps)
 
@@ -477,10 +481,9 @@ class Mesh(RunningPart):
         return await self._signals.forward_offer(peer, offer)
 
     def _receive(self, peer: DeviceId, frame: SideFrame) -> None:
-        if isinstance(frame, ProgramVersion):
-            record = self.view.record(peer)
-            record.version = record.last_version = frame.version
         match frame:
+            case ProgramVersion(version):
+                self.view.record(peer).version = version
             case Addresses():
                 self.device_addresses.receive(peer, frame)
             case Confirmed() | KeepsConfirmations():
@@ -553,10 +556,11 @@ class Mesh(RunningPart):
             return
 
         def note(replica: Replica) -> None:
-            for peer, vector in vectors.items():
-                replica.note_acknowledged(peer, vector, heard[peer] or now_ms)
+            # The notes go first: acknowledgements without them imply an old protocol.
             if notes:
                 replica.write_store(lambda aside: write_peer_notes(aside, notes))
+            for peer, vector in vectors.items():
+                replica.note_acknowledged(peer, vector, heard[peer] or now_ms)
             if known is not None:
                 replica.write_store(lambda aside: write_addresses(aside, known))
 

@@ -13,7 +13,6 @@ from crdt.replica.replica import Replica
 from crdt.roster.membership import RosterChange
 from crdt.roster.roster import Member
 from crdt.store.settings import LeftBehind
-from crdt.store.sources.note_rules import is_upgraded
 from crdt.vectors import count_missing, merged
 from daemon.core.home.upgrade import steps_left
 from daemon.core.version import VERSION
@@ -34,6 +33,7 @@ from daemon.sync.devices.roster_upkeep import found_roster, remove_device, renam
 from daemon.sync.devices.status import (
     AtRelay,
     Carried,
+    OtherProtocol,
     PeerStatus,
     SpaceState,
     Unlinked,
@@ -290,10 +290,15 @@ class Overview(msgspec.Struct, frozen=True):
         status = self._status_beside(relays, member)
         if member.device in self.mesh.view.other_devices:
             status = replace(status, files=self._compare_files(status))
-        if isinstance(status.trouble, Unlinked) and not is_relay(member):
-            found = self._obstacle(member.device, status.trouble.reason)
-            return replace(status, trouble=found or status.trouble)
-        return status
+        trouble = status.trouble
+        if isinstance(trouble, Unlinked) and not is_relay(member):
+            trouble = self._obstacle(member.device, trouble.reason) or trouble
+        elif isinstance(trouble, OtherProtocol):
+            lost = trouble.unreached
+            if isinstance(lost, Unlinked):
+                lost = self._obstacle(member.device, lost.reason) or lost
+            trouble = replace(trouble, unreached=lost, name=self.mesh.view.name(member))
+        return replace(status, trouble=trouble)
 
     def _obstacle(self, peer: DeviceId, reason: Reason) -> Apart | None:
         is_unreached = isinstance(reason, NoRoute | NoAddress | NeverSeen)
@@ -314,27 +319,10 @@ class Overview(msgspec.Struct, frozen=True):
         counts = files.compare(device)
         if counts is None:
             return None
-        # Older versions never fetch the merge bases of files, or the editor's settings.
-        if self._is_older(device, (0, 8)) or (
-            status.link is None and self._confirms_only_changes(device)
-        ):
-            return replace(counts, missing=0, unconfirmed=counts.missing)
         if status.through and files.awaits_confirmation(device):
             # It has confirmed new nodes, and is about to confirm their files.
             return replace(counts, incoming=files.here().missing)
         return counts
-
-    def _confirms_only_changes(self, device: DeviceId) -> bool:
-        """Whether a device leaves confirmations that do not cover attachments."""
-        record = self.mesh.view.record(device)
-        if record.confirmation is not None:
-            return record.confirmation.files is None
-        return self._is_older(device, (0, 10)) and record.through is not None
-
-    def _is_older(self, device: DeviceId, release: tuple[int, int]) -> bool:
-        record = self.mesh.view.record(device)
-        version = record.version or record.last_version
-        return version is not None and not is_upgraded(version, since=release)
 
     def _reported_files(self, member: Member, status: PeerStatus) -> AttachmentCounts:
         view = self.mesh.view
@@ -361,9 +349,7 @@ class Overview(msgspec.Struct, frozen=True):
         )
 
     def _by_relays(self, peer: DeviceId) -> ByRelays:
-        """Return how the relays serve a peer; prefer a relay that
-        keeps confirmations.
-        """
+        """Return how the relays serve a peer."""
         view = self.mesh.view
         unknown = min(map(view.name, view.unknown_relays(peer)), default=None)
         found = []
@@ -371,10 +357,8 @@ class Overview(msgspec.Struct, frozen=True):
             member = view.holding.roster.members[device]
             status = self._status_beside(ByRelays(), member)
             if status.link is not None and status.is_safe:
-                is_old = self.mesh.confirmations.are_kept_by(device) is False
-                found.append((is_old, view.name(member)))
-        is_old, full = min(found, default=(False, None))
-        return ByRelays(full, is_old, unknown)
+                found.append(view.name(member))
+        return ByRelays(min(found, default=None), unknown)
 
     def _unknown_to(self, relay: Member) -> list[str]:
         view = self.mesh.view
@@ -429,7 +413,6 @@ class Overview(msgspec.Struct, frozen=True):
             through=status.through,
             has_fault=status.has_fault or is_disputed,
             unknown_to=self._unknown_to(member) if is_relay(member) else (),
-            keeps_confirmations=self.mesh.confirmations.are_kept_by(member.device),
             has_changes=is_this or status.has_changes,
             is_synced=is_this or status.is_synced,
             files=self._reported_files(member, status),

@@ -29,9 +29,8 @@ from daemon.sync.devices.status import (
     KeyMissing,
     MassDeletion,
     Misbehaved,
-    NewerVersion,
     NotBrought,
-    OldRelay,
+    OtherProtocol,
     PeerStatus,
     Removed,
     Stopped,
@@ -53,6 +52,7 @@ from transport.dialing.reasons import (
     Reason,
     SuspectLink,
 )
+from transport.protocol import PROTOCOL
 from transport.space_sync.actions import (
     CheckpointProgress,
     Compared,
@@ -91,8 +91,6 @@ class ByRelays(msgspec.Struct, frozen=True):
 
     full: str | None = None
     """A connected relay that has everything that the peer lacks."""
-    is_old: bool = False
-    """Whether that relay is too old to keep confirmations."""
     unknown: str | None = None
     """A relay that the peer may not know about."""
 
@@ -127,9 +125,10 @@ class PeerRecord(msgspec.Struct, eq=False):
     skew_ms: int | None = None
     """How far its clock was ahead of ours in its last refused offer."""
     version: str | None = None
-    """Its software version, from its last session. 0.1.0 does not send one."""
-    last_version: str | None = None
-    """Its last known software version, even from before this daemon started."""
+    """Its software version, from its last session."""
+    protocol: int | None = None
+    """Its protocol number when it was last heard from. After a refusal, this says only
+    whether that number is lower or higher than ours."""
     confirmation: Confirmation | None = None
     """Its newest confirmation that came through a relay or folder since startup."""
     confirmed_at: str | None = None
@@ -147,7 +146,7 @@ class PeerRecord(msgspec.Struct, eq=False):
         in_step_at = None if self.in_step_at is None else dict(self.in_step_at)
         relays = dict(self.unknown_relays)
         return PeerNotes(
-            in_step_at, self.through, relays, self.held_back, self.last_version
+            in_step_at, self.through, relays, self.held_back, protocol=self.protocol
         )
 
     def confirm(
@@ -158,6 +157,7 @@ class PeerRecord(msgspec.Struct, eq=False):
         `held` is the part of its vector that counts. Confirmations are ordered by their
         vectors first, because the peer's clock may have been set back.
         """
+        self.note_signed_protocol(said.protocol)
         last = self.confirmation
         if last is None or (
             said.time_ms > last.time_ms
@@ -170,6 +170,14 @@ class PeerRecord(msgspec.Struct, eq=False):
         before = self.last_ack_ms
         self.last_ack_ms = max(before or 0, min(said.time_ms, now_ms))
         return bool(more) or self.last_ack_ms != before
+
+    def note_signed_protocol(self, protocol: int) -> None:
+        """Record the number in a confirmation or manifest, which may be an old one."""
+        self.protocol = max(self.protocol or protocol, protocol)
+
+    def note_refusal(self, *, is_older: bool) -> None:
+        """Record that the peer has a lower or higher protocol number than ours."""
+        self.protocol = PROTOCOL - 1 if is_older else PROTOCOL + 1
 
     def acknowledge(self, vector: VersionVector, now_ms: int) -> None:
         """Record an acknowledgement: a whole vector after a Hello, else increases."""
@@ -201,9 +209,9 @@ class PeerRecord(msgspec.Struct, eq=False):
         match news:
             case Greeted(condition=condition):
                 self.condition = condition
-                self.differs_at = self.version = None
+                self.differs_at, self.protocol = None, PROTOCOL
                 self.tells_all = True
-                if self.ended not in _FAULTS:
+                if self.ended not in _FAULTS or self.ended in _REFUSALS:
                     self.ended = None
             case Conditioned(condition):
                 self.condition = condition
@@ -258,6 +266,8 @@ class PeerRecord(msgspec.Struct, eq=False):
     def session_ended(self, cause: EndCause | None) -> None:
         """Record the end of a session, which also ends any stall."""
         self._forget_session()
+        if cause in _REFUSALS:
+            self.note_refusal(is_older=cause is EndCause.PEER_OLDER)
         if cause is not None or self.ended not in _FAULTS:
             self.ended = cause
 
@@ -290,6 +300,7 @@ class PeerRecord(msgspec.Struct, eq=False):
             # A relay has no graph, and so no digest that could differ.
             is_digest_equal=is_relay(member) or self.in_step_at == dict(here.vector),
             trouble=foremost(self._troubles(member, here, link, reason, relays)),
+            has_same_protocol=self.protocol in {None, PROTOCOL},
             is_stalled=link is not None and self.stalled is not None,
             through=self.through if is_confirmed else None,
         )
@@ -310,8 +321,8 @@ class PeerRecord(msgspec.Struct, eq=False):
         found = self._strange_changes(member, here)
         if self.differs_at == dict(here.vector):
             found.append(DigestsDiffer())
-        if self.ended is EndCause.VERSION:
-            found.append(NewerVersion())
+        if self.protocol not in {None, PROTOCOL}:
+            found.append(self._other_protocol(member, link, reason))
         if here.is_disk_full or self.ended is EndCause.DISK_FULL:
             found.append(DiskFull(is_here=True))
         if self.ended is EndCause.DISK_FULL_THERE:
@@ -327,6 +338,17 @@ class PeerRecord(msgspec.Struct, eq=False):
         if self.ended in _BROKEN and (link is not None or _is_reached(reason)):
             found.append(BrokenOff(self.ended))
         return found
+
+    def _other_protocol(
+        self, member: Member, link: ReportedLinkKind | None, reason: Reason
+    ) -> OtherProtocol:
+        # An update goes unnoticed for as long as the device cannot be reached.
+        is_refused = self.ended in _REFUSALS and _is_reached(reason)
+        is_lost = not (link or is_refused or self.folder or is_relay(member))
+        return OtherProtocol(
+            is_older=(self.protocol or PROTOCOL) < PROTOCOL,
+            unreached=Unlinked(reason) if is_lost else None,
+        )
 
     def _strange_changes(self, member: Member, here: ThisDevice) -> list[Trouble]:
         found: list[Trouble] = []
@@ -364,11 +386,9 @@ class PeerRecord(msgspec.Struct, eq=False):
             return Stopped()
         if relays.full is None or isinstance(reason, ClockSkew | DialRefused):
             return Unlinked(reason)
-        if relays.is_old:
-            return OldRelay(relays.full)
         if self.confirmation is not None and not covers(here.vector, self.vector):
             return NotBrought(relays.full)
-        return AtRelay(relays.full, has_confirmed=self.confirmation is not None)
+        return AtRelay(relays.full)
 
     def _linked_troubles(self) -> list[Trouble]:
         found: list[Trouble] = []
@@ -396,6 +416,7 @@ def _is_reached(reason: Reason) -> bool:
 
 _FORKED_HERE: Final = (EndCause.ROLLED_BACK_HERE, EndCause.COPIED_HERE)
 _FORKED_THERE: Final = (EndCause.ROLLED_BACK_THERE, EndCause.FORKED)
+_REFUSALS: Final = (EndCause.PEER_OLDER, EndCause.PEER_NEWER)
 _FAULTS: Final = frozenset(EndCause) - {
     EndCause.STOPPED,
     EndCause.PEER_LEFT,
@@ -406,7 +427,7 @@ _FAULTS: Final = frozenset(EndCause) - {
 _BROKEN: Final = _FAULTS - {
     *_FORKED_HERE,
     *_FORKED_THERE,
-    EndCause.VERSION,
+    *_REFUSALS,
     EndCause.DISK_FULL,
     EndCause.DISK_FULL_THERE,
 }

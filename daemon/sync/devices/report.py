@@ -35,8 +35,6 @@ class DeviceReport(msgspec.Struct, frozen=True):
     """The relay or folder through which a disconnected device confirmed its sync."""
     unknown_to: Sequence[str] = ()
     """For a relay: the names of disconnected devices that may not know it."""
-    keeps_confirmations: bool | None = None
-    """For a connected relay: False if it is too old to keep confirmations."""
     has_fault: bool = False
     """Whether waiting, or switching it on, will not bring it in sync."""
     has_changes: bool = True

@@ -35,6 +35,7 @@ from crdt.vectors import VersionVector, merged
 from daemon.sync.devices.file_status import FileInventory
 from daemon.sync.devices.peer_record import PeerRecord, ThisDevice
 from daemon.sync.devices.relays import is_relay
+from transport.protocol import FIRST_PROTOCOL
 from transport.space_sync.actions import (
     Holdings,
     RosterState,
@@ -68,6 +69,7 @@ class StartState(msgspec.Struct, frozen=True):
             notes = self.notes.get(device, PeerNotes())
             # After a kill the acknowledgements can be older than the notes.
             held = merged(self.acknowledged.get(device, {}), notes.in_step_at or {})
+            is_heard = held and not is_relay(self.holding.roster.member(device))
             found[device] = PeerRecord(
                 dict(self.holding.roster.counted(held)),
                 self.heard_ms.get(device) if held else None,
@@ -75,7 +77,7 @@ class StartState(msgspec.Struct, frozen=True):
                 through=notes.through,
                 unknown_relays=dict(notes.unknown_relays),
                 held_back=notes.held_back,
-                last_version=notes.version,
+                protocol=notes.protocol or (FIRST_PROTOCOL if is_heard else None),
             )
         return found
 
@@ -246,17 +248,11 @@ class SpaceView(msgspec.Struct, eq=False):
             self.record(device).unknown_relays[relay] = written
 
     def unknown_relays(self, device: DeviceId) -> list[Member]:
-        """Return the relays added on this device that `device` may not know yet.
-
-        An older release sends no confirmations. If its changes arrive, statements are
-        assumed to reach it.
-        """
-        record, written = self.record(device), self.holding.vector.get(device, 0)
+        """Return the relays added on this device that `device` may not know yet."""
         return [
             self.holding.roster.members[relay]
-            for relay, before in record.unknown_relays.items()
+            for relay in self.record(device).unknown_relays
             if relay in self.others
-            and (record.confirmation is not None or written <= before)
         ]
 
     def roster_state(self, peer: DeviceId) -> RosterState:

@@ -92,8 +92,13 @@ class DigestsDiffer(msgspec.Struct, frozen=True):
     """Both hold the same envelopes and show different graphs: a bug in Fractality."""
 
 
-class NewerVersion(msgspec.Struct, frozen=True):
-    """The other device speaks a version that this one does not."""
+class OtherProtocol(msgspec.Struct, frozen=True):
+    """The device or relay had another protocol number when it was last heard from."""
+
+    is_older: bool
+    unreached: Unlinked | Apart | None = None
+    """Why it cannot be reached now, if it cannot."""
+    name: str = ""
 
 
 class Stopped(msgspec.Struct, frozen=True):
@@ -111,16 +116,6 @@ class AtRelay(msgspec.Struct, frozen=True):
 
     relay: str
     """Its address."""
-    has_confirmed: bool = True
-    """Whether the device leaves confirmations there, as far as is known."""
-
-
-class OldRelay(msgspec.Struct, frozen=True):
-    """A relay has everything for the disconnected device, but keeps
-    no confirmations.
-    """
-
-    relay: str
 
 
 class NotBrought(msgspec.Struct, frozen=True):
@@ -159,11 +154,10 @@ Trouble: TypeAlias = (
     | MassDeletion
     | HeldBack
     | DigestsDiffer
-    | NewerVersion
+    | OtherProtocol
     | Stopped
     | Carried
     | AtRelay
-    | OldRelay
     | NotBrought
     | UnknownRelay
     | Stuck
@@ -177,7 +171,7 @@ _ORDER: Final = (
     HeldBack,
     DigestsDiffer,
     KeyMissing,
-    NewerVersion,
+    OtherProtocol,
     DiskFull,
     SyncPaused,
     Stuck,
@@ -185,7 +179,6 @@ _ORDER: Final = (
     Carried,
     UnknownRelay,
     AtRelay,
-    OldRelay,
     NotBrought,
     Stopped,
     Apart,
@@ -202,7 +195,7 @@ _HIDING: Final = (
     Forked,
     Misbehaved,
     KeyMissing,
-    NewerVersion,
+    OtherProtocol,
     DiskFull,
 )
 """Troubles with which there may be changes that the other device has not heard of."""
@@ -221,6 +214,7 @@ class PeerStatus(msgspec.Struct, frozen=True):
     """When it last acknowledged anything, by this device's clock."""
     is_digest_equal: bool
     trouble: Trouble | None
+    has_same_protocol: bool = True
     is_stalled: bool = False
     """Whether something is pending without progress, whatever `trouble` is."""
     through: str | None = None
@@ -259,9 +253,12 @@ class PeerStatus(msgspec.Struct, frozen=True):
 
     @property
     def is_synced(self) -> bool:
-        """Whether both have the same graph, and neither waits for an attachment."""
+        """Whether both have the same graph and protocol, and neither waits for an
+        attachment.
+        """
         files = self.files
-        return self.has_same_graph and files is not None and not files.is_pending
+        has_files = files is not None and not files.is_pending
+        return self.has_same_graph and has_files and self.has_same_protocol
 
 
 def space_state(peers: Iterable[PeerStatus]) -> SpaceState:

@@ -15,9 +15,8 @@ from daemon.sync.devices.status import (
     KeyMissing,
     MassDeletion,
     Misbehaved,
-    NewerVersion,
     NotBrought,
-    OldRelay,
+    OtherProtocol,
     Removed,
     Stopped,
     Stuck,
@@ -27,17 +26,21 @@ from daemon.sync.devices.status import (
     Unlinked,
 )
 from fractality_client import platform
-from fractality_client.messages import Message
+from fractality_client.messages import Message, join_messages
 from transport.dialing.reasons import explained
-from transport.space_sync.actions import StallCause
+from transport.space_sync.actions import EndCause, StallCause
 
 NOT_YET_ADDED: Final = Message(
     "attention.joining", "this device is not in the space yet"
 )
 WAITS_FOR_ADMIN: Final = Message(
     "attention.waits_for_admin.fix",
-    "This waits until an admin's device with Fractality 0.7.0 or later has synced."
+    "This waits until an admin's device has synced."
     " In different networks, both need “Connect over the internet” or a relay.",
+)
+UPDATE_HERE: Final = Message(
+    "sync.update_here.fix",
+    "Update Fractality on this device. Changes wait until then; nothing is lost.",
 )
 
 
@@ -59,7 +62,7 @@ def explain(trouble: Trouble) -> tuple[str, str | None]:
                 "changes are on their way through the transfer folder {folder}",
                 folder=folder,
             ), _CARRIED
-        case AtRelay() | OldRelay() | NotBrought() | UnknownRelay():
+        case AtRelay() | NotBrought() | UnknownRelay():
             return _of_relay(trouble)
         case Stuck(cause):
             fix = _WITHHELD if cause is StallCause.WITHHELD else _STUCK
@@ -69,51 +72,46 @@ def explain(trouble: Trouble) -> tuple[str, str | None]:
                 Message("sync.failed", "sync failed: {reason}", reason=cause),
                 Message(
                     "sync.failed.fix",
-                    "It is retried automatically. If this persists, update both"
-                    " devices to the newest version; 'fractality doctor' looks for"
-                    " faults.",
+                    "It is retried automatically. If this persists, 'fractality doctor'"
+                    " looks for faults.",
                 ),
             )
         case Misbehaved() | MassDeletion() | HeldBack() | DigestsDiffer():
             return _of_strange_changes(trouble)
-        case NewerVersion():
-            return (
-                Message("sync.other_version", "it runs another version of Fractality"),
-                Message(
-                    "sync.other_version.fix", "Update both devices to the same version."
-                ),
-            )
+        case OtherProtocol():
+            return _of_protocol(trouble)
         case Removed() | KeyMissing() | SyncPaused() | DiskFull() | Forked():
             return _of_one_side(trouble)
         case _:
             assert_never(trouble)
 
 
+def _of_protocol(trouble: OtherProtocol) -> tuple[str, str]:
+    if not trouble.is_older:
+        return EndCause.PEER_NEWER, UPDATE_HERE
+    update = Message(
+        "sync.update_there.fix",
+        "Update Fractality on {name}. Changes wait until then; nothing is lost.",
+        name=trouble.name,
+    )
+    if trouble.unreached is None:
+        return EndCause.PEER_OLDER, update
+    was_older = Message("sync.was_older", "it last ran an older version of Fractality")
+    cause, fix = explain(trouble.unreached)
+    fixes = [update, fix] if fix else [update]
+    return join_messages((was_older, cause), "; "), join_messages(fixes)
+
+
 def _of_relay(
-    trouble: AtRelay | OldRelay | NotBrought | UnknownRelay,
+    trouble: AtRelay | NotBrought | UnknownRelay,
 ) -> tuple[str, str]:
     match trouble:
-        case AtRelay(relay, has_confirmed):
-            fix = _AT_RELAY if has_confirmed else _NEVER_CONFIRMED
+        case AtRelay(relay):
             return Message(
                 "sync.at_relay",
                 "not connected; the relay {relay} has all changes for it",
                 relay=relay,
-            ), fix
-        case OldRelay(relay):
-            return (
-                Message(
-                    "sync.at_old_relay",
-                    "not connected; the relay {relay} has all changes for it, but is"
-                    " too old to tell what has arrived",
-                    relay=relay,
-                ),
-                Message(
-                    "sync.at_old_relay.fix",
-                    "Nothing is lost. Ask the relay's operator to update Fractality"
-                    " there.",
-                ),
-            )
+            ), _AT_RELAY
         case NotBrought(relay):
             return (
                 Message(
@@ -226,11 +224,6 @@ _CARRIED: Final = Message(
 )
 _AT_RELAY: Final = Message(
     "sync.at_relay.fix", "Nothing to do: it gets its changes there as soon as it is on."
-)
-_NEVER_CONFIRMED: Final = Message(
-    "sync.at_relay_unconfirmed.fix",
-    "It gets its changes there as soon as it is on. If this persists after it was on,"
-    " update Fractality on it: older versions do not say what has arrived.",
 )
 _SIDES: Final[Mapping[type, tuple[tuple[str, str], tuple[str, str]]]] = {
     Removed: (

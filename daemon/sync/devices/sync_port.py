@@ -114,8 +114,6 @@ class ReplicaOfPeer(msgspec.Struct, frozen=True):
     """The single thread that reads envelopes and spools checkpoints."""
     spool: CheckpointSpool
     wall_ms: Callable[[], int]
-    is_relay: bool = False
-    """Whether the peer is a relay. Older ones need a checkpoint's part count first."""
     greetings: list[VersionVector] = []
     """The peer's version vector at the session's start; none for a transfer folder."""
 
@@ -213,10 +211,7 @@ class ReplicaOfPeer(msgspec.Struct, frozen=True):
             self.threads.submit(self._go_on, begun.id)
             return begun
 
-        begun = await self._in_thread(begin)
-        if not self.is_relay:
-            return begun
-        return await self._in_thread(lambda: self.spool.finished(begun.id))
+        return await self._in_thread(begin)
 
     def _go_on(self, checkpoint: bytes) -> None:
         """Write the next part of a checkpoint, then let others use the thread."""

@@ -1,11 +1,9 @@
 """Adds the device that an invitation admits to the roster, or removes it again."""
 
 from collections.abc import Callable, Sequence
-from contextlib import suppress
 
 import msgspec
 
-from crdt.errors import FractalityError
 from crdt.ids import SpaceId
 from crdt.keys.crypto import KEY_BYTES, device_id
 from crdt.keys.identity import Identity
@@ -15,10 +13,8 @@ from crdt.roster.authoring import add, remove
 from crdt.roster.membership import RosterChange
 from crdt.roster.roster import Role
 from crdt.roster.statement import Applicant
-from crdt.store.sources.note_rules import write_version
 from crdt.vectors import EMPTY_CHAIN
 from daemon.core.home.upgrade import check_enrolled
-from daemon.core.version import VERSION
 from daemon.core.writer.owner import Owner
 from transport.pairing.messages import DeviceProvisioning, Newcomer, Proposal
 
@@ -46,7 +42,6 @@ class RosterAdmission(msgspec.Struct, frozen=True):
             person_name=self.identity.person_name,
             device=self.identity.device,
             device_name=self.identity.device_name,
-            version=VERSION,
         )
 
     async def admit(self, newcomer: Newcomer) -> DeviceProvisioning:
@@ -85,9 +80,6 @@ class RosterAdmission(msgspec.Struct, frozen=True):
             ),
             self.wall_ms(),
         )
-        device, version = device_id(newcomer.public_key), newcomer.version
-        with suppress(FractalityError):  # the first connection tells it, too
-            replica.write_store(lambda store: write_version(store, device, version))
         provisioning = DeviceProvisioning(
             person_secret=self.identity.person_secret,
             space_keys=encode_space_keys(replica.keys),

@@ -21,7 +21,6 @@ from crdt.errors import (
     PeerError,
 )
 from crdt.keys.identity import DEVICE_RANDOMNESS_BYTES
-from daemon.core.version import VERSION
 from daemon.sync.connections.internet import Internet
 from daemon.sync.pairing.afar import (
     HANDLER_NAME,
@@ -37,7 +36,7 @@ from fractality_client.messages import Message, join_messages, message_of
 from transport.addresses import Address, parse_address
 from transport.dialing.endpoint import PostError, PostFailure, post
 from transport.dialing.reasons import FIXES, RelayFailure
-from transport.pairing.causes import PairingError, too_old
+from transport.pairing.causes import PairingError
 from transport.pairing.joiner import (
     AskInviter,
     CheckProvisioning,
@@ -251,8 +250,8 @@ class _Attempt(msgspec.Struct, frozen=True):
                 self.applicant.randomness(DEVICE_RANDOMNESS_BYTES),
                 await self._agreed_name(proposal),
             )
-            introduction = self.joining.introduce(newcomer(proposal, identity, VERSION))
-            given = await self._provisioning(introduction, proposal)
+            introduction = self.joining.introduce(newcomer(proposal, identity))
+            given = await self._until(introduction, CheckProvisioning)
             try:
                 joined = check_provisioning(given.provisioning, proposal, identity)
                 if isinstance(self.inviter, Address) and self.inviter.is_outer:
@@ -277,28 +276,6 @@ class _Attempt(msgspec.Struct, frozen=True):
             await self._tell(self.joining.refuse(PairingFault.CANCELLED))
             raise
 
-    async def _provisioning(
-        self, introduction: AskInviter, proposal: Proposal
-    ) -> CheckProvisioning:
-        """Send the inviter this device's introduction; return the keys and statements.
-
-        Release 0.1.0a sends no version and ignores the introduction, but unlike a
-        vanished device it answers a refusal. That case raises `ConflictError`.
-        """
-        try:
-            answer = await self._answer(introduction.message)
-        except PairingLostError:
-            refusal = self.joining.refuse(PairingFault.VERSION)
-            if proposal.version or not await self._tell(refusal):
-                raise
-            message = Message(
-                "pairing.failed",
-                "{reason} Nothing was kept on this device.",
-                reason=too_old(proposal.device_name),
-            )
-            raise ConflictError(message) from None
-        return await self._until(self.joining.receive(answer), CheckProvisioning)
-
     async def _until(self, action: JoinerAction, kind: type[_Expected]) -> _Expected:
         """Exchange messages until the joiner returns `kind`; raise if it fails."""
         while isinstance(action, AskInviter):
@@ -322,16 +299,10 @@ class _Attempt(msgspec.Struct, frozen=True):
                 await asyncio.sleep(self.applicant.deps.repeat_seconds)
         raise PairingLostError(join_messages((_SILENT, _AGAIN)))
 
-    async def _tell(self, message: bytes) -> bool:
-        """Send a last message; return whether it was answered.
-
-        If it is lost, a timeout has the same effect.
-        """
-        try:
+    async def _tell(self, message: bytes) -> None:
+        """Send a last message. If it is lost, a timeout has the same effect."""
+        with suppress(PostError, RelayError):
             await self.applicant.deps.post(self.inviter, HANDLER_NAME, message)
-        except (PostError, RelayError):
-            return False
-        return True
 
 
 def _not_by_relay(link: PairingLink, relay: TypedPlace, failure: RelayFailure) -> str:
@@ -346,16 +317,6 @@ def _not_by_relay(link: PairingLink, relay: TypedPlace, failure: RelayFailure) -
         fix = Message(
             "pairing.number_unknown_at_relay.fix",
             "Check the code. Is 'fractality pair' still waiting there?",
-        )
-    elif failure is RelayFailure.MALFORMED:
-        cause = Message(
-            "pairing.relay_too_old",
-            "The relay at {relay} is too old to pair devices.",
-            relay=relay,
-        )
-        fix = Message(
-            "pairing.relay_too_old.fix",
-            "Ask its operator to update it, or pair the devices in one network.",
         )
     else:
         cause, fix = (

@@ -123,13 +123,11 @@ def new_device_of(
         former = msgspec.structs.replace(former, setup=setup)
     addresses = tuple((joined.inviter, each) for each in joined.addresses)
     held = Secrets(joined.identity, joined.keys)
-    versions = ((joined.inviter, joined.inviter_version),)
     return NewDevice(
         held,
         joined.statements,
         addresses,
         former=former,
-        versions=versions,
         is_invited=is_invited,
     )
 

@@ -34,6 +34,7 @@ from daemon.sync.store_and_forward.statements import find_statements
 from fractality_client.messages import Message, message_of
 from transport.dialing.endpoint import PostError, PostFailure
 from transport.dialing.reasons import FIXES, RelayFailure
+from transport.folder_sync.manifest import NewerManifestError
 from transport.folder_sync.sealed_file import folder_keys
 from transport.relay.failures import RelayError
 from transport.relay.relay_address import RelayAddress, parse_relay_invitation
@@ -122,6 +123,13 @@ async def _ask_folder(
             "recovery.failed",
             "{reason} Nothing was changed here. Try it again, or another place.",
             reason=message_of(error),
+        )
+        raise NothingFoundError(message) from None
+    except NewerManifestError:
+        message = Message(
+            "recovery.newer_folder",
+            "A newer version of Fractality has written to that folder. Nothing was"
+            " changed here. Update Fractality on this device, then try again.",
         )
         raise NothingFoundError(message) from None
     if sealed.not_downloaded:  # the others alone may give an outdated roster

@@ -13,7 +13,7 @@ from crdt.ids import SpaceId
 from crdt.roster.roster import Roster
 from daemon.sync.store_and_forward.sealed_folder import SealedFolder
 from transport.dialing.reasons import RelayFailure
-from transport.folder_sync.manifest import read_manifest
+from transport.folder_sync.manifest import NewerManifestError, read_manifest
 from transport.folder_sync.sealed_file import FileKind
 from transport.link import Link, LinkClosedError
 from transport.relay.failures import RelayError
@@ -83,7 +83,7 @@ async def find_statements(folder: SealedFolder) -> dict[SpaceId, list[bytes]]:
     """Return all statements by space: not checked yet, and parents first.
 
     The keys of `folder` are `folder_keys(person_keys(entropy).secret, random bytes)`.
-    Raises `FolderFaultError`.
+    Raises `FolderFaultError` or `NewerManifestError`.
     """
     await folder.look()
     found: dict[SpaceId, dict[bytes, None]] = {}
@@ -94,6 +94,8 @@ async def find_statements(folder: SealedFolder) -> dict[SpaceId, list[bytes]]:
                 records = await folder.open(each.name, FileKind.STATEMENTS)
                 known = found.setdefault(SpaceId(manifest.space), {})
                 known |= dict.fromkeys(records)
+        except NewerManifestError:
+            raise  # the other manifests may give an outdated roster
         except PeerError:
             continue  # another device has the same statements
     return {space: list(statements) for space, statements in found.items()}

@@ -10,7 +10,7 @@ that this device lacks, then writes the data that the folder lacks. Rules of thi
 """
 
 import logging
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from typing import Final, Protocol
 
 import msgspec
@@ -48,6 +48,7 @@ from transport.folder_sync.writing import (
     lacking,
     mergeable,
 )
+from transport.protocol import PROTOCOL
 
 logger = logging.getLogger(__name__)
 
@@ -146,8 +147,8 @@ class FolderStanding(msgspec.Struct, frozen=True):
     """This device's version vector and roster, if the folder alone has all of them."""
     late: int = 0
     """How many files are listed and have not arrived."""
-    is_newer: bool = False
-    """Whether a device writes a later version of the format there."""
+    newer: Mapping[DeviceId, int] = {}
+    """The devices that write there with a higher protocol number, and their numbers."""
     is_copied: bool = False
     """Whether another device writes there in the name of this one."""
     devices: frozenset[DeviceId] = frozenset()
@@ -236,7 +237,7 @@ class FolderExchange:
             fault,
             self._complete(view),
             len(view.missing()),
-            self._manifests.is_newer,
+            self._manifests.newer,
             self._manifests.is_copied,
             frozenset(view.manifests) - {self._device},
             self._given(view),
@@ -422,7 +423,7 @@ class FolderExchange:
     def _empty_manifest(self) -> Manifest:
         """Return the manifest of a device that has no file in the folder yet."""
         return Manifest(
-            version=1,
+            protocol=PROTOCOL,
             space=self._space,
             public_key=self._signer.public_key,
             number=0,
@@ -463,6 +464,7 @@ class FolderExchange:
         now = self._port.state()
         return msgspec.structs.replace(
             own,
+            protocol=PROTOCOL,
             number=max(own.number + 1, self._wall_ms()),
             held=dict(now.vector),
             epoch=now.epoch,

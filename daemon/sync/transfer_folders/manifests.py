@@ -33,8 +33,8 @@ class FolderManifests:
         self._read: dict[bytes, Manifest] = {}
         """Manifests by file name, including the manifests of other spaces."""
         self._own_number: int | None = None
-        self.is_newer = False
-        """Whether a device writes manifests of a later version."""
+        self.newer: dict[DeviceId, int] = {}
+        """The members whose protocol is too new to read, with their numbers."""
         self.is_copied = False
         """Whether another device writes in the name of this one."""
 
@@ -61,13 +61,15 @@ class FolderManifests:
         """Read new manifests, and forget those that are gone; `wall_ms` is the time."""
         there = self._folder.manifests
         self._read = {name: self._read[name] for name in self._read.keys() & there}
-        self.is_newer = False
+        self.newer = {}
         for name in sorted(there - self._read.keys())[:MAX_READ]:
             try:
                 records = await self._folder.open(name, FileKind.MANIFEST)
                 self._keep(name, read_manifest(records), members)
-            except NewerManifestError:
-                self.is_newer = True
+            except NewerManifestError as error:
+                writer = error.writer
+                if writer.space == self._space and writer.device in members:
+                    self.newer[writer.device] = writer.protocol
             except PeerError:
                 logger.debug("a manifest is still incomplete")
         own = [each.number for each in self.all if each.device == self._device]

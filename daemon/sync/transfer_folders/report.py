@@ -8,6 +8,7 @@ import msgspec
 from crdt.store.settings import SharedFolder
 from crdt.vectors import VersionVector
 from daemon.core.home.paused_parts import paused_part
+from daemon.sync.devices.status_messages import UPDATE_HERE
 from daemon.sync.store_and_forward.disk import KEEP_DOWNLOADED, FolderFault
 from daemon.sync.transfer_folders.exchange import FolderStanding
 from fractality_client.messages import Message
@@ -160,15 +161,13 @@ def explain_folder(
                 " fractality join CODE --again",
             ),
         )
-    if standing.is_newer:
+    if standing.newer:
         return (
             Message(
-                "shared_folder.newer_format", "a device writes a newer format there"
+                "shared_folder.newer_format",
+                "a device with a newer version of Fractality writes there",
             ),
-            Message(
-                "shared_folder.newer_format.fix",
-                "Update all devices to the same version of Fractality.",
-            ),
+            UPDATE_HERE,
         )
     if standing.not_downloaded:
         cause = Message(

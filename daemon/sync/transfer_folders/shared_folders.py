@@ -362,6 +362,8 @@ class SharedFolders(RunningPart):
 
     async def _step(self, used: _Used) -> None:
         used.standing = await used.exchange.step(is_urgent=used.steps.is_wanted)
+        for device, protocol in used.standing.newer.items():
+            self._mesh.view.record(device).note_signed_protocol(protocol)
         fault, only_reads = used.standing.fault, used.folder.access == "read"
         if fault is None or (only_reads and fault is FolderFault.READ_ONLY):
             used.last_ms = self._clocks.wall_ms()

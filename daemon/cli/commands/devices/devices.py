@@ -38,7 +38,6 @@ _POLL_SECONDS: Final = 0.5
 _FILE_STATES: Final = {
     "missing": "is missing {}",
     "incoming": "has {} that this device is missing",
-    "unconfirmed": "has not confirmed {}",
     "skipped": "does not keep {}",
 }
 DEVICE_COLUMNS: Final = (
@@ -224,7 +223,7 @@ def _print_why(device: Document, own_version: str | None) -> None:
 
 def _relay_fields(device: Document) -> list[tuple[str, str]]:
     """Return the (name, value) lines of `why` about relays: a device's confirmation
-    through one, the devices that do not know one, or its outdated version.
+    through one, or the devices that do not know one.
     """
     fields = []
     if through := device.get("through"):
@@ -232,10 +231,6 @@ def _relay_fields(device: Document) -> list[tuple[str, str]]:
         fields.append(("in sync", f"{extent}, confirmed through {safe_line(through)}"))
     if names := device.get("unknown_to"):
         fields.append(("not known to", ", ".join(map(safe_line, names))))
-    if device.get("keeps_confirmations") is False:
-        fields.append(
-            ("version", "too old to report which changes devices have received")
-        )
     return fields
 
 
