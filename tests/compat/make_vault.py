@@ -12,8 +12,7 @@ from crdt.store.database import connect
 from crdt.store.store_files import DATABASE_NAME
 from daemon.core.home.setup import open_key
 from tests.compat.fixtures import NOT_COPIED
-from tests.compat.programs import WITH_MODEL, ask, read, write
-from tests.compat.test_note_rules import rest
+from tests.compat.programs import WITH_MODEL, ask, read, rest, write
 from tests.support.daemons.daemons import wait_until
 from tests.support.daemons.device_groups import start
 from tests.support.daemons.households import wait_calm, wait_node

@@ -10,8 +10,8 @@ from pathlib import Path
 
 import pytest
 
-from tests.support.daemons.daemons import PROGRAM, Daemon, environment
-from tests.support.daemons.device_groups import peer_port, start
+from tests.support.daemons.daemons import PROGRAM, Daemon, environment, wait_until
+from tests.support.daemons.device_groups import peer_port, start, wait_in_step
 from tests.support.daemons.forked_program import run_forked
 from tests.support.relay.postgres import prepare_database
 from tests.support.relay.running import Relay
@@ -36,7 +36,7 @@ RELEASES = {
     RELEASE_0_8: "0.8.0",
     RELEASE_0_9: "0.9.0",
 }
-"""Those that sync with today's program, and the version that each tells others."""
+"""Those whose fixtures have today's layout, and their versions."""
 MODEL = Path(sys.prefix, "share", "fractality", "models", "english")
 WITH_MODEL = {"FRACTALITY_EMBEDDINGS": "true", "FRACTALITY_MODEL": str(MODEL)}
 
@@ -171,3 +171,24 @@ def read(daemon, key):
     """Return the text of a node, None if there is no such node."""
     answer = daemon.api.request("GET", f"/v1/nodes/{key}/body")
     return answer.content.decode() if answer.status == 200 else None
+
+
+def keep(daemon, root):
+    """Add a notes folder."""
+    root.mkdir(exist_ok=True)
+    ask(daemon, "POST", "/v1/notes-folders", {"path": str(root), "source": "notes"})
+
+
+def rest(*daemons):
+    """Return when the daemons and their notes folders are in sync."""
+
+    def are_idle():
+        return all(
+            e["in_step"]
+            for d in daemons
+            for e in d.api.get("/v1/notes-folders")["items"]
+        )
+
+    for _ in range(2):  # a folder may answer what has come
+        wait_until(are_idle)
+        wait_in_step(*daemons)

@@ -2,7 +2,7 @@
 
 import json
 
-from tests.compat.programs import TODAY, Program, ask, read, released, write
+from tests.compat.programs import TODAY, Program, ask, read, write
 from tests.support.daemons import later
 from tests.support.daemons.daemons import wait_until
 from tests.support.daemons.folder_groups import look, use
@@ -38,18 +38,6 @@ def attachments(daemon):
     return [each for each in (daemon.home / "files").rglob("*") if each.is_file()]
 
 
-def three_devices(tmp_path, ending):
-    """Return two devices of today and one of 0.5.0."""
-    old = released("a8584339")
-    TODAY.init(tmp_path / "laptop")
-    laptop = TODAY.serve(ending, tmp_path / "laptop")
-    TODAY.join(laptop, tmp_path / "away")
-    old.join(laptop, tmp_path / "desk")
-    away = TODAY.serve(ending, tmp_path / "away")
-    desk = old.serve(ending, tmp_path / "desk")
-    return laptop, away, desk
-
-
 def write_secrets(laptop, vault):
     vault.mkdir()
     (vault / "Bank.md").write_text(f"Call on Monday.\n\n{NOTE}\n")
@@ -60,9 +48,13 @@ def write_secrets(laptop, vault):
 
 
 def test_no_place_keeps_what_is_erased(tmp_path, ending):
-    """One device is off for 400 days, and one runs 0.5.0 until it is upgraded."""
+    """One device is off for 400 days, and one stays connected."""
     drop, vault = tmp_path / "drop", tmp_path / "vault"
-    laptop, away, desk = three_devices(tmp_path, ending)
+    TODAY.init(tmp_path / "laptop")
+    laptop = TODAY.serve(ending, tmp_path / "laptop")
+    for name in ("away", "desk"):
+        TODAY.join(laptop, tmp_path / name)
+    away, desk = (TODAY.serve(ending, tmp_path / name) for name in ("away", "desk"))
     (relay,) = ending.enter_context(relays())
     add(laptop, relay)
     drop.mkdir()
@@ -91,14 +83,13 @@ def test_no_place_keeps_what_is_erased(tmp_path, ending):
 
     assert "scan.bin (attachment)" in said.stderr
     told = remains(json.loads(said.stdout[said.stdout.index("{") :]))
-    assert told >= {("device-off", "away"), ("device-old", "desk"), ("outside", "")}
+    assert told >= {("device-off", "away"), ("outside", "")}
     assert (in_home(laptop.home, *MARKERS), attachments(laptop)) == (set(), [])
     wait_until(lambda: outside() == [set()] * 2)
     wait_until(lambda: desk.api.space()["digest"] == laptop.api.space()["digest"])
     assert (read(desk, "a"), read(desk, "Bank")) == (None, "Call on Monday.\n")
 
-    assert desk.stop() == 0
-    desk, away = TODAY.serve(ending, desk.home), after(400, ending, away.home)
+    away = after(400, ending, away.home)
     for daemon, days in ((desk, 8), (away, 408)):
         wait_until(lambda daemon=daemon: erasures(daemon)["count"] == 3)
         assert daemon.api.get("/v1/nodes", trash="true")["items"] == []
@@ -108,22 +99,3 @@ def test_no_place_keeps_what_is_erased(tmp_path, ending):
         wait_until(lambda daemon=scrubbing: erasures(daemon)["is_scrubbed"])
         assert (in_home(daemon.home, *MARKERS), attachments(daemon)) == (set(), [])
     assert (vault / "Bank.md").read_text() == "Call on Monday.\n"
-
-
-def test_the_trash_of_a_released_home_empties_after_its_notice(tmp_path, ending):
-    """What 0.5.0 had deleted long ago gets 30 days from the upgrade."""
-    old, home = released("a8584339"), tmp_path / "laptop"
-    old.init(home)
-    daemon = old.serve(ending, home)
-    daemon.api.put_node("a", LABEL)
-    ask(daemon, "DELETE", "/v1/nodes/a")
-    assert daemon.stop() == 0
-
-    for days, is_kept in ((100, True), (129, True), (131, False)):
-        daemon = after(days, ending, home)
-        wait_until(lambda daemon=daemon: erasures(daemon)["is_scrubbed"])
-        notices = daemon.api.get("/v1/status")["after_upgrade"]
-        assert any("empty_trash" in each for each in notices) == is_kept
-        assert bool(daemon.api.get("/v1/nodes", trash="true")["items"]) == is_kept
-        assert bool(in_home(home, LABEL)) == is_kept
-        assert daemon.stop() == 0

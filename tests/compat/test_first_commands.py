@@ -12,18 +12,12 @@ from tests.support.daemons.daemons import node_path, serving
 @pytest.fixture(scope="module")
 def daemon(tmp_path_factory):
     home = tmp_path_factory.mktemp("first") / "home"
-    with serving(home, "--no-discovery", "--relay", "https://relay.example") as running:
+    with serving(home, "--no-discovery") as running:
         yield running
 
 
 def atp(daemon, key):
     return round(daemon.api.get(node_path(key))["energy"]["atp"], 1)
-
-
-def test_the_flag_for_a_relay_and_its_status_are_there(daemon):
-    """The flag does nothing, as then, and the log says so."""
-    assert daemon.api.get("/v1/status")["relay"] == {"state": "off"}
-    assert "'relay' has no effect" in daemon.log
 
 
 def test_a_number_after_one_key_is_an_amount_unless_it_names_a_node(daemon):

@@ -1,4 +1,4 @@
-"""Two processes of a relay behind nginx serve new and released devices, with kills."""
+"""Two processes of a relay behind nginx serve devices, with kills."""
 
 import json
 import os
@@ -10,13 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from tests.compat.programs import (
-    LAST_RELEASE,
-    TODAY,
-    WITH_MODEL,
-    ask,
-    released,
-)
+from tests.compat.programs import TODAY, WITH_MODEL, ask
 from tests.support.daemons.daemons import environment, node_path, wait_until
 from tests.support.daemons.device_groups import start
 from tests.support.relay.nginx import nginx
@@ -74,16 +68,16 @@ def has_ended(pid: int) -> bool:
 
 
 def test_a_space_moves_to_the_process_that_is_left(cluster) -> None:
-    """A released device pairs from afar, and gets all that the relay acknowledged."""
-    laptop, last = cluster.person("laptop"), released(LAST_RELEASE)
+    """A device pairs from afar, and gets all that the relay acknowledged."""
+    laptop = cluster.person("laptop")
     ask(laptop, "POST", "/v1/relays", {"address": cluster.invitation})
     wait_until(lambda: laptop.api.get("/v1/relays")["items"][0]["safe"])
     code, home = (
         ask(laptop, "POST", "/v1/pairing", {})["code"],
         cluster.folder / "phone",
     )
-    last.run(home, "join", code, "--at", cluster.name, "--name", "phone", "--key-file")
-    phone = last.serve(cluster.ending, home)
+    TODAY.run(home, "join", code, "--at", cluster.name, "--name", "phone", "--key-file")
+    phone = TODAY.serve(cluster.ending, home)
     wait_until(
         lambda: any(
             figure(x, "relay_devices_in_meetings") == 2 for x in cluster.processes
@@ -166,20 +160,13 @@ def test_a_map_is_made_whatever_is_killed(cluster) -> None:
         cluster.start(each)
 
 
-@pytest.mark.parametrize(
-    ("commit", "complaint"),
-    [
-        pytest.param("2a6fb3dd", "Another relay uses", marks=pytest.mark.variant),
-        (None, "A relay with other keys"),
-    ],
-)
-def test_another_relay_is_refused(cluster, commit, complaint) -> None:
-    """One of 0.3.0, which runs alone, and one that was not given the keys."""
-    program, folder = released(commit) if commit else TODAY, cluster.folder / "other"
+def test_another_relay_is_refused(cluster) -> None:
+    """It was not given the keys."""
+    folder = cluster.folder / "other"
     place = "--folder", folder, "--host", "127.0.0.1", "--port", "0"
-    refused = program.run(
+    refused = TODAY.run(
         folder, "relay", "run", *place, "--dsn", cluster.host.dsn, check=False
     )
 
     assert refused.returncode != 0
-    assert complaint in refused.stderr
+    assert "A relay with other keys" in refused.stderr

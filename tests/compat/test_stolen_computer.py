@@ -1,10 +1,8 @@
-"""A stolen first computer strikes back at a relay, in a shared space, and at 0.9.0."""
+"""A stolen first computer strikes back at a relay, and in a shared space."""
 
-import pytest
-
-from tests.compat.programs import RELEASE_0_9, TODAY, ask, released
+from tests.compat.programs import TODAY, ask
 from tests.support.daemons.daemons import wait_until
-from tests.support.daemons.device_groups import standing, start, wait_in_step
+from tests.support.daemons.device_groups import standing, start
 from tests.support.daemons.households import attention, household, role_in, wait_node
 from tests.support.daemons.spaces import in_space, join_space, listed, new_space
 
@@ -84,28 +82,3 @@ def test_a_removal_holds_for_a_member(ending):
 
 def devices_in(daemon, space):
     return [e for each in listed(daemon, space)["members"] for e in each["devices"]]
-
-
-@pytest.mark.parametrize("is_upgraded", [False, True], ids=["old", "upgraded"])
-def test_a_device_of_0_9_0_still_listens_to_the_thief(ending, is_upgraded):
-    """It passes his removal on, and the owner's computer says so."""
-    house, old = ending.enter_context(household()), released(RELEASE_0_9)
-    laptop = house.first("laptop")
-    desk = house.further(laptop, "desk")
-    old.join(laptop, house.folder / "nas")
-    nas = old.serve(ending, house.folder / "nas")
-    wait_in_step(laptop, desk, nas)
-    laptop.stop()
-    remove(desk, laptop)
-    wait_until(lambda: standing(nas, laptop)["is_removed"])
-    if is_upgraded:
-        nas.stop()
-        nas = TODAY.serve(ending, nas.home)
-    with desk.standing_still(), nas.standing_still():
-        remove(start(laptop), desk)
-
-    if is_upgraded:
-        wait_until(lambda: causes(laptop) and "has itself removed desk" in causes(nas))
-        assert standing(nas, laptop)["is_removed"]
-    else:
-        wait_until(lambda: causes(laptop) and "laptop removed this" in causes(desk))

@@ -88,9 +88,13 @@ def check_nothing_private_is_synced(space, *daemons):
 
 
 @pytest.mark.parametrize(
-    "files", ["copied", pytest.param("in place", marks=pytest.mark.variant)]
+    ("kept", "files"),
+    [
+        *((each, "copied") for each in releases_since(RELEASE_0_8)),
+        pytest.param(RELEASE_0_8, "in place", marks=pytest.mark.variant),
+    ],
+    indirect=["kept"],
 )
-@pytest.mark.parametrize("kept", releases_since(RELEASE_0_8), indirect=True)
 def test_an_upgrade_rewrites_and_shares_nothing(kept, files, ending):
     """No file is touched and no graph changes. Conflicts keep their authors.
 

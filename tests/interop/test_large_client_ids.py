@@ -1,7 +1,6 @@
 """Editors whose client ids have 53 bits, as those of Yjs 14 and pycrdt have."""
 
 import random
-from contextlib import ExitStack
 from urllib.parse import quote
 
 import aiohttp
@@ -9,9 +8,8 @@ import pycrdt
 import pytest
 
 from crdt.ids import FIRST_DERIVED_CLIENT, FIRST_DEVICE_CLIENT, FIRST_FORMER_CLIENT
-from tests.compat.programs import RELEASE_0_5, TODAY, released
 from tests.support.daemons.daemons import node_path, serving, wait_until
-from tests.support.daemons.device_groups import devices, wait_in_step
+from tests.support.daemons.device_groups import devices
 
 LARGEST = 2**53 - 1
 RESERVED = (FIRST_DERIVED_CLIENT, FIRST_FORMER_CLIENT, FIRST_DEVICE_CLIENT, LARGEST)
@@ -90,29 +88,6 @@ def test_editors_of_two_devices_come_to_one_text(tmp_path, clients):
         for client in ids:
             clients.ask("reads", str(client), expected=expected)
             clients.ask("cut", str(client))
-
-
-def test_a_device_of_0_5_0_syncs_what_they_write(tmp_path, clients):
-    """It takes their letters, and its own change among them comes back."""
-    with ExitStack() as ending:
-        TODAY.init(tmp_path / "laptop")
-        laptop = TODAY.serve(ending, tmp_path / "laptop")
-        put_body(laptop.api, "mill", "")
-        release = released(RELEASE_0_5)
-        release.join(laptop, tmp_path / "phone")
-        phone = release.serve(ending, tmp_path / "phone")
-        wait_in_step(laptop, phone)
-        for count, client in enumerate(RESERVED, start=1):
-            open_body(clients, laptop.api, "mill", str(client), client)
-            clients.ask("type", str(client), at=0, word="turn ")
-            wait_until(lambda count=count: body(phone.api, "mill") == "turn " * count)
-
-        put_body(phone.api, "mill", "turn turn and turn turn ")
-
-        for client in RESERVED:
-            clients.ask("reads", str(client), expected="turn turn and turn turn ")
-            clients.ask("cut", str(client))
-        wait_in_step(laptop, phone)
 
 
 def test_an_editor_goes_on_after_a_restart(daemon, clients):

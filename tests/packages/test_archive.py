@@ -4,7 +4,7 @@ from installers.project import REPOSITORY, VERSION
 from tests.packages.computers import Account, run
 from tests.support.daemons.daemons import node_path, wait_until
 
-RELEASE = REPOSITORY / ".venv/releases/0e3e74fa/bin/fractality"
+RELEASE = REPOSITORY / ".venv/releases/dee49cae/bin/fractality"
 
 
 def test_a_double_click_takes_over_from_a_running_release(unpacked, tmp_path):

@@ -4,8 +4,7 @@ import re
 
 import pytest
 
-from tests.compat.programs import TODAY, ask
-from tests.compat.test_note_rules import keep, rest
+from tests.compat.programs import TODAY, ask, keep, rest
 from tests.support.daemons.daemons import serving, wait_until
 from tests.support.daemons.device_groups import devices, wait_in_step
 from tests.support.daemons.spaces import in_space, new_space

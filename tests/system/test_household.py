@@ -132,8 +132,8 @@ def test_the_stores_of_a_circle_have_just_what_they_should(seed, tmp_path):
 @pytest.mark.parametrize(
     ("setting", "name"),
     [
-        ("old=bob0 route=relay", "members/apart/replace_line+replace_line"),
-        ("old=ada1 route=folder", "own-shared/stopped/rename_note+add_line"),
+        ("route=relay", "members/apart/replace_line+replace_line"),
+        ("route=folder", "own-shared/stopped/rename_note+add_line"),
         pytest.param(
             "late=ada1",
             "members/apart/replace_line+sharing_again@bob0+replace_line",
@@ -142,7 +142,7 @@ def test_the_stores_of_a_circle_have_just_what_they_should(seed, tmp_path):
     ],
 )
 def test_a_story_on_real_processes_breaks_no_law(setting, name):
-    """These have WebRTC and real threads, and can have the last release and a relay."""
+    """These have WebRTC and real threads, and can have a relay."""
     story = parse(f"{setting} {PAIRS[name]}")
 
     outcome = play_on_real_processes(story)

@@ -179,16 +179,6 @@ def test_a_persons_own_edit_follows_a_move(model):
     check(model, note(NEW, TWO, at="own/note1.md"), {})
 
 
-def test_a_move_by_an_older_release_is_excused_but_may_lose_nothing():
-    """That release does not record where the note went."""
-    model = new_model(old="ada0")
-    model.hear("ada0", BASE, MOVED_OUT)
-    model.hear("ada1", BASE, EDITED)
-
-    breaks("text: a line is lost", model, MOVED_OUT, {})
-    check(model, MOVED_OUT | EDITED, EDITED)
-
-
 def test_an_edit_wins_over_a_deletion_but_a_folders_rename_does_not(model):
     """That rename is no edit of the notes in the folder."""
     renamed, edited = (note(e, TWO, at="box1/sub r2/note1.md") for e in (ONE, NEW))

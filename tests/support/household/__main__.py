@@ -68,7 +68,7 @@ def _checked_stories(options):
         sys.exit("STORY is neither a file nor steps such as 'ada0 add_line 7'.")
     for _, story in stories:
         if story.needs_real_processes and not options.real:
-            sys.exit("A story with a relay or the last release needs REAL=1.")
+            sys.exit("A story with a relay needs REAL=1.")
         for each in story.steps:
             if each.kind not in STEPS or each.computer not in COMPUTERS:
                 sys.exit(f"There is no such step: {each}")

@@ -66,7 +66,7 @@ def _follow(house, one, entry):
     elif entry["kind"] == "deletion":
         has_reason = house.model.is_mostly_deleting()
         one.run("deletions", path, "--delete", *space)
-    if not has_reason and not one.is_old:
+    if not has_reason:
         house.needless_questions.append(f"{one.name}, {path}: {entry['cause']}")
 
 

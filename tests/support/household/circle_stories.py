@@ -23,7 +23,7 @@ from itertools import count
 
 from daemon.embeddings.circle_models import CircleModels
 from daemon.embeddings.meaning import Embedding
-from tests.compat.programs import TODAY, ask
+from tests.compat.programs import ask
 from tests.support.circles.contributions import MODELS
 from tests.support.daemons.daemons import node_path, wait_until
 from tests.support.household.computers import Computer
@@ -52,7 +52,7 @@ class Term:
     def __init__(self, dice):
         self.dice, self.numbers, self.posts, self.in_notes = dice, count(), {}, set()
         *self.members, self.second = (
-            Computer(files.ROOT / "term", name, daemons.SimulatedDaemon, TODAY, 0)
+            Computer(files.ROOT / "term", name, daemons.SimulatedDaemon, 0)
             for name in ("ada0", "bob0", "cat0", "dan0", "ada1")
         )
         ada = self.members[0]

@@ -22,14 +22,13 @@ MARKER = ".fractality-space"
 class Computer:
     """`name` is that of its person, with a digit."""
 
-    def __init__(self, folder, name, daemon_class, program, days_ahead):
-        self.name, self.person, self.program = name, name[:-1], program
-        self.is_old = program != TODAY
+    def __init__(self, folder, name, daemon_class, days_ahead):
+        self.name, self.person = name, name[:-1]
         self.daemon = daemon_class(
             folder / name,
             variables=environment(**{later.DAYS: str(days_ahead)}),
-            program=later.PROGRAM if days_ahead else program.command,
-            is_forked=not self.is_old,
+            program=later.PROGRAM if days_ahead else TODAY.command,
+            is_forked=True,
         )
         self.vault = folder / f"{name}-files" / "notes"
         self.vault.mkdir(parents=True)
@@ -55,17 +54,12 @@ class Computer:
 
     def run(self, *words, typed="", check=True):
         """Run a command, and return its exit status."""
-        if self.is_old:
-            done = self.program.run(self.daemon.home, *words, typed=typed, check=check)
-            return done.returncode
         done = CommandLine(self.daemon.home).run(*map(str, words), input=typed)
         assert not check or done.exit_code == 0, done.output
         return done.exit_code
 
     def initialise(self):
         """Make a new person, and return their recovery phrase."""
-        if self.is_old:
-            return self.program.init(self.daemon.home)
         words = "init", "--name", self.name, "--key-file"
         return CommandLine(self.daemon.home).json(*words)["words"]
 

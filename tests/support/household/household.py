@@ -7,7 +7,7 @@ from itertools import count
 from pathlib import Path
 from posixpath import dirname
 
-from tests.compat.programs import LAST_RELEASE, TODAY, ask, released
+from tests.compat.programs import ask
 from tests.support.daemons.daemons import Daemon, wait_until
 from tests.support.household import transitions
 from tests.support.household.advice import code_of, wait_calm
@@ -39,13 +39,12 @@ class Household:
 
     def __init__(self, folder, setting):
         self.folder, self._setting, self._numbers = folder, setting, count(3)
-        self.model = Model(setting.get("old"), self._absences)
+        self.model = Model(self._absences)
         self.computers = [
             Computer(
                 folder,
                 name,
                 self.daemon_class,
-                released(LAST_RELEASE) if name == setting.get("old") else TODAY,
                 DAYS_AHEAD * (name == setting.get("late")),
             )
             for name in COMPUTERS
@@ -83,7 +82,7 @@ class Household:
                 ask(each.daemon, "POST", "/v1/notes-folders", body)
                 self.add_route(each)
         self.rest()
-        founder = next(each for each in self.computers if not each.is_old)
+        founder = self.computers[0]
         transitions.share(self, founder, "box1", None)
         self.rest()
         self._check_nothing_deleted()
@@ -116,10 +115,9 @@ class Household:
     def _check_nothing_deleted(self):
         """Each note that sharing has put into a trash is marked as moved."""
         for each in self.computers:
-            if not (each.is_old or self.other(each).is_old):
-                trash = each.daemon.api.get("/v1/nodes", trash="true")["items"]
-                keys = [node["key"] for node in trash if "moved_to" not in node]
-                require(not keys, "truth: a move shows as a deletion", keys)
+            trash = each.daemon.api.get("/v1/nodes", trash="true")["items"]
+            keys = [node["key"] for node in trash if "moved_to" not in node]
+            require(not keys, "truth: a move shows as a deletion", keys)
 
     @property
     def has_stick(self):
@@ -127,7 +125,7 @@ class Household:
         return isinstance(self.route, Path)
 
     def add_route(self, one, *flags):
-        if self.has_stick and not one.is_old:
+        if self.has_stick:
             if not flags:
                 one.run("relay", "add", self.route, "--all-spaces")
         elif self.route is not None:

@@ -52,12 +52,10 @@ def conflicts_of(path, conflicts):
 
 
 class Model:
-    """`old` is the computer with an older release. `absences` returns the value of
-    `Edit.absences` for the present moment.
-    """
+    """`absences` returns the value of `Edit.absences` for the present moment."""
 
-    def __init__(self, old=None, absences=frozenset):
-        self._old, self._absences = old, absences
+    def __init__(self, absences=frozenset):
+        self._absences = absences
         self.members = defaultdict(set)
         """Who shares each folder."""
         self.authors = defaultdict(set)
@@ -247,11 +245,9 @@ class Model:
             require(person in self.authors[line], "audience: a line leaks", detail)
 
     def is_mostly_deleting(self):
-        """Whether people have deleted files, and no fewer than they moved away. The
-        older release may not mark its moves.
-        """
+        """Whether people have deleted files, and no fewer than they moved away."""
         gone = [e for e in self.edits if e.is_deletion or e.changes("top")]
-        deletions = [e for e in gone if e.is_deletion or e.computer == self._old]
+        deletions = [e for e in gone if e.is_deletion]
         return 0 < len(gone) <= 2 * len(deletions)
 
     def check(self, views):
@@ -342,15 +338,11 @@ class Model:
                 each.undecided |= each.added | each.removed
         laws.check_nothing_lost(history, self._found([*files, *alike], views))
         # Two notes that get one name become one, or one gets another name.
-        if not (history.is_name_contested or self._is_excused(history)):
+        if not history.is_name_contested:
             found = self._found(files, views)
             laws.check_nothing_lost(history, found, "identity: a line is elsewhere")
             laws.check_identity(history, found)
             laws.check_text(history, found)
-
-    def _is_excused(self, history):
-        """Whether the older release has moved the note to another space."""
-        return any(e.computer == self._old and e.changes("top") for e in history.edits)
 
     def _found(self, files, views):
         conflicts = [each for view in views.values() for each in view.conflicts]
@@ -380,11 +372,8 @@ class Model:
             new = self._reported(View(view.files, view.conflicts, notices))
             for note in sorted(new.keys() - former):
                 histories = self._histories_of(note)
-                is_due = (
-                    e.has_contradiction() or self._is_excused(e) for e in histories
-                )
                 require(
-                    any(is_due),
+                    any(e.has_contradiction() for e in histories),
                     "quiet: a needless conflict",
                     self._with_edits(new[note], note),
                 )

@@ -10,7 +10,6 @@ from which the step chooses among the files that are there. So any step can be l
 A semicolon also ends a line, and `#` begins a comment. The settings are:
 
     route     `folder` or `relay`, besides the direct links
-    old       the computer with the last release
     late      the computer whose clock is wrong
     plans     the folder that gets a subfolder `plans`, with notes and a picture
     files     the number of files in that subfolder
@@ -55,7 +54,7 @@ class Story:
 
     @property
     def needs_real_processes(self):
-        return "old" in self.setting or self.setting.get("route") == "relay"
+        return self.setting.get("route") == "relay"
 
 
 def parse(text):
@@ -70,7 +69,7 @@ def new_story(seed, length, weights, *, is_real=False):
 
     It has a random half of the kinds of steps, as in swarm testing: rare sequences of
     these are then likely. One person does most, so that steps meet. Only a story that
-    `is_real` can have a relay or the last release.
+    `is_real` can have a relay.
     """
     dice = random.Random(seed)
     kinds = [kind for kind, weight in weights.items() if weight > 4 or _toss(dice)]
@@ -82,11 +81,12 @@ def new_story(seed, length, weights, *, is_real=False):
         steps.append(Step(computer, kind, dice.randrange(10_000)))
         if dice.random() < _REST:
             steps.append(Step(computer, "rest", 0))
-    old, late = dice.sample(COMPUTERS, 2)
-    choices = {"route": dice.choice(("folder", "relay")), "old": old, "late": late}
+    choices = {
+        "route": dice.choice(("folder", "relay")),
+        "late": dice.choice(COMPUTERS),
+    }
     setting = {name: each for name, each in choices.items() if dice.random() < 0.2}
     if not is_real:
-        setting.pop("old", None)
         setting |= {"route": "folder"} if "route" in setting else {}
     setting |= {"files": "30"} if dice.random() < 0.05 else {}
     return Story(tuple(steps), setting | {"plans": "box1", "schedule": str(seed)})
@@ -98,7 +98,7 @@ def _toss(dice):
 
 def shrunk(story, fails):
     """Return a part of a failing story that `fails` too, by delta debugging."""
-    for name in sorted(story.setting.keys() & {"files", "late", "old", "route"}):
+    for name in sorted(story.setting.keys() & {"files", "late", "route"}):
         setting = {each: value for each, value in story.setting.items() if each != name}
         story = next(filter(fails, [replace(story, setting=setting)]), story)
     size = len(story.steps)

@@ -144,7 +144,7 @@ def restore(house, one):
     one.turn_on()
     other = house.other(one)
     other.make_usable()
-    is_by_commands = one.is_old or one.name.endswith("0") or one.backup_is_paused
+    is_by_commands = one.name.endswith("0") or one.backup_is_paused
     if is_by_commands or not _resume_all(one, other):
         for flags in ((), *(("--space", each) for each in one.spaces())):
             one.run("sync", "--resume", *flags)

@@ -20,7 +20,7 @@ def wait(house, _one, _dice):
 @step(2)
 def revoke(house, one, _dice):
     """The computer is revoked, and joins again before the next rest."""
-    if not house.repairs and not one.is_old:
+    if not house.repairs:
         transitions.revoke(house, one)
 
 
@@ -38,7 +38,7 @@ def back_up(house, one, _dice):
 @step(2)
 def restore(house, one, _dice):
     """The home is lost, and is restored from its last backup. The vault is intact."""
-    if not house.repairs and not one.is_old:
+    if not house.repairs:
         transitions.restore(house, one)
 
 

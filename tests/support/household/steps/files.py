@@ -199,7 +199,7 @@ def delete_folder(house, one, dice):
 @step(1)
 def move_vault(house, one, dice):
     """The person goes on writing, and names the new place before the next rest."""
-    if not one.is_old and not house.repairs:
+    if not house.repairs:
         transitions.move_vault(house, one)
         replace_line(house, one, dice)
 

@@ -11,8 +11,6 @@ from tests.support.household.steps.weights import step
 @step(3)
 def ignore(house, one, dice):
     """Write a secret note, and a pattern for it unless there is one."""
-    if one.is_old:
-        return
     one.turn_on()
     one.set_full(is_full=False)
     folder, name = house.pick_folder(one, dice), house.new_name("secret")
@@ -43,14 +41,14 @@ def share(house, one, dice):
         if each.startswith("box") and not house.space_of(one, each)
     ]
     former = [each for each in folders if folder_of(each) in house.spaces]
-    if folders and not one.is_old and not one.is_revoked:
+    if folders and not one.is_revoked:
         transitions.share(house, one, dice.choice(former or folders), dice)
 
 
 @step(3)
 def unshare(house, one, dice):
     folders = [each for each in house.top_folders(one) if house.space_of(one, each)]
-    if folders and not one.is_old and not one.is_revoked:
+    if folders and not one.is_revoked:
         transitions.unshare(house, one, dice.choice(folders), dice)
 
 
