@@ -12,7 +12,6 @@ from crdt.replica.staging.arrived_erasures import GRACE_MS
 from crdt.roster.roster import Role
 from crdt.store.database import is_rewrite_due
 from crdt.store.erasures import ErasedRange, read_erased
-from crdt.store.sources.note_rules import read_note_rules
 from crdt.vectors import covers
 from daemon.api.service import Service
 from daemon.core.home.home import BEFORE_UPGRADE_NAME
@@ -27,9 +26,9 @@ class Remnant(WithMessages, frozen=True):
     """A place that may still have erased content."""
 
     code: str
-    """`device-pending`, `device-off`, `device-old`, `device-removed`, `relay`,
-    `folder`, `notes-folder`, `backups`, `old-store`, `rewrite`, `other-trash`,
-    `other-space` or `outside`."""
+    """`device-pending`, `device-off`, `device-removed`, `relay`, `folder`,
+    `notes-folder`, `backups`, `old-store`, `rewrite`, `other-trash`, `other-space`
+    or `outside`."""
     name: str
     """The name of a device, a path or a count."""
     text: str
@@ -85,15 +84,12 @@ async def trash_notice(service: Service) -> list[str]:
 def _in_stores(
     service: Service, replica: Replica, erased: ErasedRange
 ) -> Iterator[tuple[str, str]]:
-    rules = replica.read_store(read_note_rules)
     for device, member in replica.roster.members.items():
         if device == replica.identity.device or member.role is Role.RELAY:
             continue
         name = service.mesh.view.name(member)
         if member.is_removed:
             yield "device-removed", name
-        elif rules is not None and rules.seen.get(device) is False:
-            yield "device-old", name
         elif not covers(replica.acknowledged.get(device, {}), erased.erasures):
             yield "device-off", name
         elif service.wall_ms() < erased.time_ms + GRACE_MS:
@@ -125,11 +121,6 @@ def _text(code: str, name: str) -> Message:
             "remnant.device_off",
             "{name} has not heard of the erasure yet. It erases its copy 7 days after"
             " its next sync.",
-            name=name,
-        ),
-        "device-old": Message(
-            "remnant.device_old",
-            "{name} runs an older release, and keeps it until it is upgraded.",
             name=name,
         ),
         "device-removed": Message(

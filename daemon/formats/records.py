@@ -157,8 +157,6 @@ class KnownNotes(msgspec.Struct):
     """The paths of notes that are as they were; the reader adds them."""
     ignored: str = ""
     """The ignore file's text, set by the reader. Ignored files are not deletions."""
-    is_legacy: bool = False
-    """Whether notes are read as 0.5.0 reads them, see `notes.parse`."""
     is_source: bool = True
     """If False, only the attachments that an export lists are read."""
 

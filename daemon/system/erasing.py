@@ -15,7 +15,6 @@ from crdt.replica.erasing.erasures import AT_ONCE, ScrubState
 from crdt.replica.replica import Replica
 from crdt.replica.results import Committed
 from crdt.store.erasures import ErasureKind, read_erased_files
-from crdt.store.sources.note_rules import read_note_rules
 from daemon.core.faults import logged
 from daemon.core.writer.owner import Owner
 from daemon.formats.markdown.parse_cache import clear_parse_caches
@@ -141,9 +140,7 @@ class Erasing(RunningPart):
 
     def _empty_trash(self, replica: Replica) -> bool:
         """Erase a batch of nodes that expired in the trash; return whether any were."""
-        rules = replica.read_store(read_note_rules)
-        # The trash of an older release would fill with blank nodes.
-        if not replica.may_write or (rules is not None and rules.waiting):
+        if not replica.may_write:
             return False
         # One device is enough, so each waits a day longer than the one before it.
         members = replica.roster.members.values()

@@ -32,7 +32,6 @@ from crdt.store.settings import (
     write_files_key,
     write_folders,
 )
-from crdt.store.sources.note_rules import write_version
 from crdt.store.space_state import LocalSpaces, write_local_spaces, write_sponsor
 from crdt.store.sqlite_errors import store_errors
 from crdt.store.statements import write_statements
@@ -73,8 +72,6 @@ class NewDevice(Confidential, frozen=True):
     """Transfer folders through which it syncs from the beginning."""
     former: FormerStore | None = None
     """The data inherited in a rejoin; None if an empty device is replaced."""
-    versions: Sequence[tuple[DeviceId, str]] = ()
-    """Other devices, each with the version of its program."""
     sponsor: Identity | None = None
     """In a shared space: the lost device whose key admits the new one."""
     recovery_seed: bytes | None = None
@@ -110,8 +107,6 @@ def write_contacts(connection: Connection, made: NewDevice, now_ms: int) -> None
         "INSERT OR REPLACE INTO address (peer, address, last_ms) VALUES (?, ?, ?)",
         [(*each, now_ms) for each in set(made.addresses)],
     )
-    for device, version in made.versions:
-        write_version(connection, device, version)
     if made.sponsor is not None:
         write_sponsor(connection, made.sponsor)
     if made.is_invited:

@@ -39,7 +39,6 @@ from daemon.formats.markdown.note_text import NoteForm, body_of, content_of, par
 from daemon.formats.markdown.notes import TAGGED, Note, Pointers
 from daemon.formats.records import (
     Imported,
-    KnownNotes,
     NodeExtras,
     RecordFailure,
     WrittenNode,
@@ -61,9 +60,8 @@ class _Edited(msgspec.Struct, frozen=True):
 class ExportedNotes:
     """The notes of an export, with their records in its hidden graph file."""
 
-    def __init__(self, known: KnownNotes) -> None:
+    def __init__(self) -> None:
         """Until a hidden file is found, no note counts as exported."""
-        self._known = known
         self._file = GraphFile()
         self._found: dict[NodeKey, _Edited | None] = {}
         """The nodes found so far, with their edits; None if a note is unedited."""
@@ -137,7 +135,7 @@ class ExportedNotes:
         Raises `InvalidError` if it cannot be read.
         """
         if not self._file.notes:
-            return legacy_export.parse(file) or self._own_note(file)
+            return legacy_export.parse(file) or notes.parse(file)
         line = self._file.notes.get(folded(file.path))
         if line is None:
             self._unknown.add(file)
@@ -159,10 +157,7 @@ class ExportedNotes:
         for line in filter(None, map(self._renamed.get, digests)):
             if line.key not in self._found:
                 return self._note(file, line)
-        return self._own_note(file)
-
-    def _own_note(self, file: ArchivedFile) -> Note:
-        return notes.parse(file, is_legacy=self._known.is_legacy)
+        return notes.parse(file)
 
     def pointers(self, index: NoteIndex) -> Iterator[Pointers]:
         """Yield the edges and edited links of each exported node that was found.

@@ -119,9 +119,9 @@ def told_labels(exported: ExportedNode, path: str) -> NoteLabels:
     return notes.read(path, _told_parts(exported, path)).labels
 
 
-def told_label(exported: ExportedNode, path: str, *, is_legacy: bool) -> str:
-    """Return the current or legacy label of `told_labels`, mostly without parsing."""
-    return notes.label_in(path, _told_parts(exported, path), is_legacy=is_legacy)
+def told_label(exported: ExportedNode, path: str) -> str:
+    """Return the present label of `told_labels`, mostly without parsing."""
+    return notes.label_in(path, _told_parts(exported, path))
 
 
 def _told_parts(exported: ExportedNode, path: str) -> NoteText:
@@ -182,7 +182,7 @@ def _set_on_purpose(
 ) -> list[Edge]:
     """Return the `missing` edges that were set explicitly, not derived from a link.
 
-    0.5.0 does not mark derived edges. So each link without an edge accounts for one
+    A derived edge may lack its mark. So each link without an edge accounts for one
     missing edge: one that leads to its name, else any if no file has its name.
     """
     wanted = [edge for edge in missing if not is_derived(edge)]

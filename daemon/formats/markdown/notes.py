@@ -79,21 +79,18 @@ class Pointers(msgspec.Struct, frozen=True):
 
 
 class NoteLabels(msgspec.Struct, frozen=True):
-    """A note's implied label by the current and legacy rule; never written to it."""
+    """The labels that follow from a note, and so are never written into it."""
 
     present: str
     """Its `title`, else a `#` heading with which it begins and which is its only one,
-    else the name of its file."""
-    legacy: str
-    """As 0.5.0 has it, where the first heading counts wherever it stands."""
+    else the name of its file. New labels are derived by this rule."""
+    by_any_heading: str
+    """The same, but the first heading counts wherever it stands. Exports, the trash and
+    late envelopes can hold such labels."""
 
     def __contains__(self, label: str) -> bool:
         """Whether a label follows from the note by either rule."""
-        return label in (self.present, self.legacy)
-
-    def chosen(self, *, is_legacy: bool) -> str:
-        """Return the legacy or the current label."""
-        return self.legacy if is_legacy else self.present
+        return label in (self.present, self.by_any_heading)
 
 
 class NoteContent(msgspec.Struct, frozen=True):
@@ -127,15 +124,12 @@ def key_of(path: str) -> NodeKey:
     return fitting_key(path)
 
 
-def parse(file: ArchivedFile, *, is_legacy: bool = False) -> Note:
-    """Return the content of a file, or raise `InvalidError` if it cannot be a node.
-
-    With `is_legacy`, its label and links are those that 0.5.0 finds.
-    """
+def parse(file: ArchivedFile) -> Note:
+    """Return the content of a file, or raise `InvalidError` if it cannot be a node."""
     name = unicodedata.normalize("NFC", file.path)
     path, text = name[: -len(SUFFIX)], text_of(file.content)
-    said = read(path, text, is_legacy=is_legacy)
-    label = said.labels.chosen(is_legacy=is_legacy)
+    said = read(path, text)
+    label = said.labels.present
     metadata = {} if text.fault else text.fields
     node = PutNode(key=key_of(path), label=label, type=NOTE_TYPE, metadata=metadata)
     times = field_times.times(said.fields, posixpath.basename(path), file.modified_ms)
@@ -155,10 +149,8 @@ def parse(file: ArchivedFile, *, is_legacy: bool = False) -> Note:
     return Note([*_commands(node, body, times)], said.pointers, text.form, faults)
 
 
-def label_in(path: str, text: NoteText, *, is_legacy: bool = False) -> str:
-    """Return a note's current or legacy label, mostly without parsing the text."""
-    if is_legacy:
-        return read(path, text).labels.legacy
+def label_in(path: str, text: NoteText) -> str:
+    """Return the label that a note implies, mostly without parsing the text."""
     with_heading, without = _leading_labels(path, text)
     is_clear = with_heading.present == without.present
     if is_clear or links.is_only_top_heading(text.shown, dialect_of(path, text.fields)):
@@ -167,11 +159,11 @@ def label_in(path: str, text: NoteText, *, is_legacy: bool = False) -> str:
 
 
 def gives_label(path: str, text: NoteText, label: str) -> bool:
-    """Whether `label` is a note's current or legacy label, mostly without parsing."""
+    """Whether `label` is one of a note's `NoteLabels`, mostly without parsing."""
     with_heading, without = _leading_labels(path, text)
     if label == with_heading.present == without.present:
         return True
-    if label == with_heading.legacy != without.legacy:
+    if label == with_heading.by_any_heading != without.by_any_heading:
         return True
     return label in read(path, text).labels
 
@@ -189,7 +181,7 @@ def _leading_labels(path: str, text: NoteText) -> tuple[NoteLabels, NoteLabels]:
 
 
 def labels_in(file: ArchivedFile) -> NoteLabels:
-    """Return the current and legacy labels that a note file implies."""
+    """Return the labels that a note file implies."""
     path = unicodedata.normalize("NFC", file.path)[: -len(SUFFIX)]
     return read(path, text_of(file.content)).labels
 
@@ -221,9 +213,11 @@ def known_as(path: str, key: NodeKey, text: NoteText) -> KnownNote:
     return KnownNote(path, key, [*names, *page.names], page.day)
 
 
-def read(path: str, text: NoteText, *, is_legacy: bool = False) -> NoteContent:
-    """Parse the note at `path` (without `.md`; empty for a note without a file)."""
-    dialect = Dialect.OBSIDIAN if is_legacy else dialect_of(path, text.fields)
+def read(path: str, text: NoteText, dialect: Dialect | None = None) -> NoteContent:
+    """Parse the note at `path` (without `.md`; empty for a note without a file), by
+    default in its own dialect.
+    """
+    dialect = dialect or dialect_of(path, text.fields)
     found, page = links.find(text.shown, dialect), _page(path, text)
     fields = _fields(text, page)
     if page is not None:

@@ -103,7 +103,7 @@ def commands(
     export, its hidden file must come first.
     """
     vault, learnt = _Vault(known), known or KnownNotes()
-    export = ExportedNotes(learnt)
+    export = ExportedNotes()
     for file in files:
         if isinstance(file, RecordFailure):
             yield file

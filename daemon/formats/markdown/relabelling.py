@@ -32,9 +32,7 @@ class Relabelling(msgspec.Struct, frozen=True):
     """The note's new path, without `.md`."""
 
 
-def relabelling(
-    exported: ExportedNode, path: str, before: ArchivedFile, *, is_legacy: bool
-) -> Relabelling:
+def relabelling(exported: ExportedNode, path: str, before: ArchivedFile) -> Relabelling:
     """Return the change that reconciles a note's label and text after either changed.
 
     `before` is the note when they last matched. If both changed, only an existing
@@ -44,7 +42,7 @@ def relabelling(
     labels, label = told_labels(exported, path), label_of(exported.node.label)
     if TITLE in part(before.content).fields and TITLE not in exported.node.metadata:
         return Relabelling()  # it was added for a label that fits nowhere else
-    told, former = labels.chosen(is_legacy=is_legacy), labels_in(before)
+    told, former = labels.present, labels_in(before)
     if label in ("", told) or (label in labels and labels == former):
         return Relabelling()
     if exported.node.type == PLACEHOLDER_TYPE:
@@ -57,19 +55,17 @@ def relabelling(
         part(before.content).body, label
     ):  # two devices changed the heading, and the text has both
         return Relabelling(label=told)
-    if told != former.chosen(is_legacy=is_legacy):
+    if told != former.present:
         return Relabelling()
-    return place_for_label(exported, path, is_legacy=is_legacy)
+    return place_for_label(exported, path)
 
 
-def place_for_label(
-    exported: ExportedNode, path: str, *, is_legacy: bool
-) -> Relabelling:
+def place_for_label(exported: ExportedNode, path: str) -> Relabelling:
     """Return the change that makes the note at `path` imply its node's label."""
     label = label_of(exported.node.label)
 
     def tells_it(note: ExportedNode, at: str) -> bool:
-        return told_labels(note, at).chosen(is_legacy=is_legacy) == label
+        return told_labels(note, at).present == label
 
     if not label or tells_it(exported, path):
         return Relabelling()
@@ -81,8 +77,7 @@ def place_for_label(
     renamed = posixpath.join(posixpath.dirname(path), label)
     if is_file_name(label) and tells_it(exported, renamed):
         return Relabelling(path=renamed)
-    # Without a `title`, 0.5.0 would write the label over a section heading.
-    return Relabelling(title=label) if is_legacy else Relabelling()
+    return Relabelling()
 
 
 def _has_heading(text: str, label: str) -> bool:

@@ -37,7 +37,8 @@ def with_title(file: ArchivedFile, imported: str = "") -> ArchivedFile:
         ending = posixpath.basename(file.path).removesuffix(SUFFIX).split()[-1]
         if labels.present == ending or (found[2] and labels.present.endswith(ending)):
             # Notion shortens file names, and begins the text with the whole title.
-            title = labels.legacy if found[2] and text.startswith("# ") else found[1]
+            has_heading = found[2] and text.startswith("# ")
+            title = labels.by_any_heading if has_heading else found[1]
             titled = _titled(text, title).encode()
             return ArchivedFile(file.path, titled, file.modified_ms)
     return file

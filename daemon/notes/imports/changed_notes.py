@@ -44,7 +44,6 @@ from daemon.notes.links.linker import Linker
 from daemon.notes.links.names import LinkScope, scope_of
 from daemon.notes.links.rewriting import renaming, rewritten
 from daemon.notes.links.targets import TextEdges
-from daemon.notes.links.upgrade import uses_legacy_rules
 from fractality_client.messages import Message
 
 
@@ -170,7 +169,7 @@ class SourceNotes:
         was just parsed.
         """
         self._refresh()
-        note = notes.parse(file, is_legacy=uses_legacy_rules(self._replica))
+        note = notes.parse(file)
         place = place_of(file, note)
         if place is None:
             detail = Message(

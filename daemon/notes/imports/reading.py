@@ -71,7 +71,6 @@ from daemon.notes.imports.unnamed_items import recognised
 from daemon.notes.imports.vanishing import IN_IMPORTS
 from daemon.notes.links.linker import GetLinker, Linker
 from daemon.notes.links.placeholders import needed_again, unneeded
-from daemon.notes.links.upgrade import uses_legacy_rules
 from fractality_client.messages import Message
 
 _RULES: Final = 7
@@ -205,8 +204,8 @@ class SourceReading:
         return self.items > 0  # a table of edges may have none of its own
 
     def check_new(self, replica: Replica) -> None:
-        """Raise `ConflictError` if the client must send raw files: the folder was
-        imported before, or the rules of 0.5.0 apply.
+        """Raise `ConflictError` if the client must send raw files, because the folder
+        was imported before.
         """
         place = self._options.place
         if replica.read_store(partial(read_source_at, place=place)) is not None:
@@ -214,13 +213,6 @@ class SourceReading:
                 "import.read_before",
                 "This folder was read before. Nothing was changed. Send its files, so"
                 " that only those are read which changed.",
-            )
-            raise ConflictError(message)
-        if uses_legacy_rules(replica):
-            message = Message(
-                "import.older_note_rules",
-                "Another device may run 0.5.0, which reads notes by other rules."
-                " Nothing was changed. Send the files of this folder.",
             )
             raise ConflictError(message)
 
@@ -302,7 +294,6 @@ class SourceReading:
         self._group = self._full_group if replica.totals.nodes else _FIRST_GROUP
         self._linker = self._get_linker(replica)
         self._linker.readings.add(self)
-        self.known.is_legacy = uses_legacy_rules(replica)
         if options.has_only_notes:
             self._begin(replica, ())
             self.known.files = [i for i in self._keys.by_item if not is_note(i)]

@@ -2,8 +2,7 @@
 
 `wikilinks` watches commits and live editors, and calls `daemon.notes.links` to derive
 the edges. `relabelling` and `mentions` update and list the texts that refer to a node.
-`link_reader` answers queries outside the writer thread, and `note_upgrade` parses all
-notes again after an upgrade.
+`link_reader` answers queries outside the writer thread.
 
 A vault can span several spaces. `vault_links` resolves the links between them by the
 rules in `vault_names`, and `vault_moves` updates those links after a move.

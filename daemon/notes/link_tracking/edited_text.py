@@ -17,8 +17,7 @@ class EditedText:
     """A text in an editor. Edges are removed at once, but added only when typing
     pauses.
 
-    So half a name gets no placeholder, and a device of 0.5.0 does not write an edge
-    into its file that has just lost its link.
+    So half a name gets no placeholder.
     """
 
     def __init__(self, key: NodeKey, text: str) -> None:

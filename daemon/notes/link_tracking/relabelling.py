@@ -30,7 +30,6 @@ from daemon.notes.links.names import GraphNames, LinkScope, scope_of
 from daemon.notes.links.rewriting import dialect_in, renaming, rewritten
 from daemon.notes.links.source_names import ForeignFile
 from daemon.notes.links.thought_names import file_name_of, thoughts_named
-from daemon.notes.links.upgrade import has_legacy_rules
 from daemon.notes.moving.canvases import CanvasFiles, relink_canvases
 
 _ENDS_LINK: Final = re.compile(r"[\[\]|\s]+")
@@ -137,7 +136,7 @@ class NewLabel:
         note = ExportedNode(
             shown, body=body_text(graph, node.key), origin=origin_of(node)
         )
-        found = place_for_label(note, scope.path, is_legacy=has_legacy_rules(graph))
+        found = place_for_label(note, scope.path)
         if found.path is not None:
             name = MarkdownLink(posixpath.basename(found.path), is_relative=False)
             with self._names.including(self._foreign):

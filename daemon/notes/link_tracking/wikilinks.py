@@ -24,7 +24,7 @@ from crdt.replica.results import Committed
 from daemon.core.clocks import Clocks
 from daemon.core.faults import logged
 from daemon.core.writer.owner import Owner
-from daemon.notes.link_tracking.note_upgrade import NoteUpgrade
+from daemon.notes.migrations.note_migration import NoteMigration
 from transport.lifetime import RunningPart, run_apart
 
 if TYPE_CHECKING:
@@ -83,7 +83,7 @@ class Wikilinks(RunningPart):
     def __init__(self, owner: Owner, clocks: Clocks) -> None:
         self._owner = owner
         self._clocks = clocks
-        self.upgrade: Final = NoteUpgrade(owner, clocks, self.linker)
+        self._migration = NoteMigration(owner, clocks, self.linker)
         self._linker: Linker | None = None
         self._events: list[Event] = []
         """Changes that were not looked at yet, up to one more than `_MANY`."""
@@ -96,13 +96,13 @@ class Wikilinks(RunningPart):
         self._tasks: set[asyncio.Task[None]] = set()
 
     async def _start(self, parts: AsyncExitStack) -> None:
-        await parts.enter_async_context(self.upgrade)
+        await parts.enter_async_context(self._migration)
         run_apart(parts, self._follow_changes())
         parts.push_async_callback(lambda: asyncio.gather(*self._tasks))
 
     def committed(self, committed: Committed) -> None:
         """Queue a commit's changed nodes and open texts, to update their edges."""
-        self.upgrade.committed(committed)
+        self._migration.committed(committed)
         self._heard += len(committed.events)
         for each in committed.bodies if self._editing else ():
             if (editing := self._editing.get(each.node)) is not None:

@@ -2,8 +2,7 @@
 
 `names` resolves a link to a node, and `deriving` computes the edges and the label.
 `linker` applies them, and does so again for the `affected` texts when a name appears or
-disappears. `upgrade` decides whether the rules of 0.5.0 still apply. Watching for edits
-is the job of `daemon.notes.link_tracking`.
+disappears. Watching for edits is the job of `daemon.notes.link_tracking`.
 
 Read first: `linker`.
 """

@@ -10,7 +10,6 @@ from crdt.graph.origin import origin_of, shown_metadata
 from crdt.graph.program_links import program_links
 from crdt.graph.records import Node
 from crdt.graph.scope import NodeScope
-from crdt.ids import NodeKey
 from crdt.read_model.graph_view import body_text
 from crdt.replica.replica import Replica
 from daemon.formats.markdown import links, notes
@@ -45,7 +44,6 @@ from daemon.notes.links.targets import (
     LinkTargets,
     TextEdges,
 )
-from daemon.notes.links.upgrade import uses_legacy_rules
 
 
 class LinkOptions(msgspec.Struct, frozen=True):
@@ -70,15 +68,14 @@ class Deriver:
         self._expected = expected
 
     def read(
-        self, node: Node, text: str | None = None, *, is_legacy: bool = False
+        self, node: Node, text: str | None = None, dialect: Dialect | None = None
     ) -> NoteContent:
         """Parse a node's stored text, or `text` in its place."""
         scope, origin = scope_of(node), origin_of(node)
         body = body_text(self._replica, node.key) if text is None else text
         front = (origin and origin.front) or ""
         stored = notes.stored_text(shown_metadata(node.metadata), body, front)
-        is_legacy |= bool(scope.source) and uses_legacy_rules(self._replica)
-        said = notes.read(scope.path or node.key, stored, is_legacy=is_legacy)
+        said = notes.read(scope.path or node.key, stored, dialect)
         if scope.source:
             return said
         label = "" if origin or is_first_line(node.label, body) else node.label
@@ -184,7 +181,7 @@ class Deriver:
         ]
         places = {(link.type, link.target) for link in wanted}
         new = {place for place in places if place[0] != TAGGED}
-        gone = self._unmarked(said.pointers, scope, places)
+        gone = self.unmarked(said.pointers, scope, places)
         commands: list[Executable] = []
         if former is not None:
             before = self.read(node, former)
@@ -192,8 +189,9 @@ class Deriver:
             had = {(link.type, link.target) for link in edges}
             new, gone = new | (places - had), gone | (had - places)
             is_told = node.label in before.labels and before.labels != said.labels
-            if scope.source and is_told and options.links:
-                commands += self._labelling(node.key, node.label, said)
+            label = said.labels.present
+            if scope.source and is_told and options.links and label != node.label:
+                commands += [DeriveLabel(key=node.key, label=label, former=node.label)]
             commands += forgetting(node, said.pointers) if options.links else ()
         derive = DeriveEdges(
             key=node.key,
@@ -205,22 +203,6 @@ class Deriver:
             may_mark=True,
         )
         return [derive, *commands]
-
-    def deriving_again(self, node: Node) -> list[Executable]:
-        """Return commands that derive a note's edges and label by the current rules."""
-        said = self.read(node)
-        commands = self.deriving(node, LinkOptions(), said=said)
-        scope, derive = scope_of(node), commands[0]
-        is_special = notes.dialect_of(scope.path, node.metadata) is not Dialect.OBSIDIAN
-        if is_special and isinstance(derive, DeriveEdges):  # 0.5.0 found other links
-            legacy = self.read(node, is_legacy=True).pointers
-            wanted = {(link.type, link.target) for link in derive.links}
-            gone = {*derive.gone, *self._unmarked(legacy, scope, wanted)}
-            commands[0] = msgspec.structs.replace(derive, gone=gone)
-        for label in {said.labels.present, said.labels.legacy}:
-            if node.label in said.labels:
-                commands += self._labelling(node.key, label, said)
-        return commands
 
     def restoring(self, node: Node) -> Iterator[PatchNode]:
         """Yield commands that restore a note or file whose fields a placeholder
@@ -235,18 +217,10 @@ class Deriver:
             return
         label = node.label
         if has_placeholder_label(node):
-            is_legacy = uses_legacy_rules(self._replica)
-            label = self.read(node).labels.chosen(is_legacy=is_legacy)
+            label = self.read(node).labels.present
         yield PatchNode(node.key, label=label, type=NOTE_TYPE)
 
-    def _labelling(
-        self, key: NodeKey, former: str, said: NoteContent
-    ) -> list[DeriveLabel]:
-        label = said.labels.chosen(is_legacy=uses_legacy_rules(self._replica))
-        command = DeriveLabel(key=key, label=label, former=former)
-        return [] if label == former else [command]
-
-    def _unmarked(
+    def unmarked(
         self, said: Pointers, scope: LinkScope, wanted: set[LinkPlace]
     ) -> set[LinkPlace]:
         """Return outdated edges that came from links but are not marked as derived.
@@ -257,7 +231,7 @@ class Deriver:
         present = self._replica.index.targets(scope.key)
         others = {at for at in present - wanted if at[0] in (LINK, ATTACHED)}
         linked = {key for _, key in present}
-        keys: set[NodeKey] = set()
+        keys: set[str] = set()
         for link in said.by_type()[LINK] if others else ():
             resolved = self._names.resolve(link, scope)
             is_moved = resolved is not None and resolved not in linked

@@ -118,12 +118,6 @@ class Linker:
         self.apply(commands, now_ms, request)
         self._written.difference_update(node.key for node in nodes)
 
-    def read_again(self, keys: Iterable[NodeKey], now_ms: int) -> None:
-        """Derive the edges and labels of notes again, by the current parsing rules."""
-        nodes = filter(None, map(self.names.node, keys))
-        commands = [e for node in nodes for e in self.deriver.deriving_again(node)]
-        self.apply(commands, now_ms, UNDO_REQUEST)
-
     def settle(self, now_ms: int, request: bytes = UNDO_REQUEST) -> bool:
         """Derive edges for one batch of the texts affected by changes; return whether
         more remain.

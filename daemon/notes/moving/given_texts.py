@@ -31,7 +31,6 @@ from daemon.formats.markdown.note_text import NoteText, body_of, check_whole
 from daemon.formats.markdown.notes import NOTE_TYPE, SUFFIX
 from daemon.formats.records import ExportedNode
 from daemon.notes.links.deriving import is_first_line
-from daemon.notes.links.upgrade import has_legacy_rules
 from daemon.notes.moving.new_notes import NewNotePlace
 from fractality_client.messages import Message
 
@@ -124,7 +123,7 @@ def lifting_front(
 
 
 def _label(graph: GraphView, item: str, text: NoteText) -> str:
-    return notes.label_in(item[: -len(SUFFIX)], text, is_legacy=has_legacy_rules(graph))
+    return notes.label_in(item[: -len(SUFFIX)], text)
 
 
 def _named(text: NoteText) -> Metadata:

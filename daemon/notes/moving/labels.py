@@ -10,7 +10,6 @@ from crdt.unicode_forms import normalized
 from daemon.formats.labels import label_of
 from daemon.formats.markdown import logseq, notes
 from daemon.formats.markdown.note_text import NoteText
-from daemon.notes.links.upgrade import uses_legacy_rules
 
 
 def label_at(replica: Replica, node: Node, item: str) -> str:
@@ -25,11 +24,11 @@ def label_at(replica: Replica, node: Node, item: str) -> str:
     text = _text_of(replica, node, origin)
     if not notes.gives_label(_path_of(origin.item), text, node.label):
         return node.label
-    return notes.label_in(_path_of(item), text, is_legacy=uses_legacy_rules(replica))
+    return notes.label_in(_path_of(item), text)
 
 
 def has_derived_label(replica: Replica, node: Node) -> bool:
-    """Whether a note's label follows from its file, by the current or legacy rules."""
+    """Whether a note's label follows from its file."""
     origin = origin_of(node)
     if origin is None or not notes.is_note(origin.item):
         return False

@@ -40,7 +40,6 @@ from daemon.notes.links.linker import Linker
 from daemon.notes.links.names import GraphNames, LinkScope, scope_of
 from daemon.notes.links.rewriting import dialect_in, rewritten
 from daemon.notes.links.thought_names import last_names, thoughts_named
-from daemon.notes.links.upgrade import has_legacy_rules
 from daemon.notes.moving.within_scope import is_hidden
 from fractality_client.messages import Message
 
@@ -111,8 +110,7 @@ def _possible_writers(linker: Linker, moved: Sequence[Node]) -> set[NodeKey]:
     """Return the nodes whose links a move may affect.
 
     Notes are found by their edges. Texts that may lack edges are found by their words:
-    notes without a file, texts being edited, and all notes during an import or an
-    upgrade.
+    notes without a file, texts being edited, and all notes during an import.
     """
     names, graph = linker.names, linker.replica
     nodes = [*moved, *filter(None, (names.node(each.key) for each in moved))]
@@ -135,7 +133,7 @@ def _possible_writers(linker: Linker, moved: Sequence[Node]) -> set[NodeKey]:
             mentions.update(node.key for node in labelled)
     # A link to a file of another space has no edge to it.
     has_edges = targets.isdisjoint(names.foreign)
-    if has_edges and not linker.is_paused and not has_legacy_rules(graph):
+    if has_edges and not linker.is_paused:
         mentions = {
             key
             for key in mentions

@@ -17,7 +17,6 @@ from msgspec.structs import replace
 from crdt.errors import ConflictError, RefusedError
 from crdt.graph.commands import (
     AdoptConflicts,
-    DeriveTime,
     Executable,
     Pulse,
     RestoreNode,
@@ -35,8 +34,6 @@ from crdt.graph.origin import (
 from crdt.graph.records import Metadata
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import any_node, visible_node
-from crdt.read_model.origins import read_backdated
-from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.replica.replica import Replica
 from crdt.store.sources.given_items import read_given
 from crdt.store.sources.notes_folders import (
@@ -61,6 +58,7 @@ from daemon.notes.folders.note_paths import item_at, marked_path
 from daemon.notes.folders.reconcile.states import NodeNow
 from daemon.notes.imports.changed_notes import is_as_read
 from daemon.notes.imports.reading import ReadingOptions, SourceReading
+from daemon.notes.migrations.backdated_notes import correct_times
 
 _LATE_MS: Final = 2_000
 """A change that is read later than this also records the file's own time."""
@@ -239,16 +237,9 @@ class FileIntake:
         return self._in_owner(agree)
 
     def correct_times(self) -> None:
-        """Give the notes that 0.8.0 dated by a property the times of their files."""
-
-        def correct(replica: Replica) -> None:
-            now_ms = self._wall_ms()
-            find = partial(read_backdated, source=self._source.name, now_ms=now_ms)
-            commands = [DeriveTime(key=key) for key in replica.read_store(find)]
-            if commands and replica.may_write and replica.installation is None:
-                replica.apply(commands, now_ms, UNDO_REQUEST)
-
-        self._in_owner(correct)
+        """Give backdated notes the modification times of their files."""
+        source, now_ms = self._source.name, self._wall_ms()
+        self._in_owner(partial(correct_times, source=source, now_ms=now_ms))
 
     def _stage(self, replica: Replica, read: ReadNote) -> _Staged | NodeKey:
         """Return a file's changes, or the key of the other node that now has it."""

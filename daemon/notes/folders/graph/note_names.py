@@ -38,7 +38,6 @@ from daemon.notes.folders.graph.shown_notes import ShownNotes
 from daemon.notes.folders.note_paths import marked_path
 from daemon.notes.folders.reconcile.actions import GiveItem
 from daemon.notes.imports.changed_notes import SourceNotes
-from daemon.notes.links.upgrade import uses_legacy_rules
 from daemon.notes.moving.labels import has_derived_label, label_at
 
 
@@ -94,7 +93,7 @@ class NewNames:
         replica = self._replica
         node, kept = visible_node(replica, key), visible_node(replica, into)
         # A merge appends a differing label to the text. Equal files have different
-        # labels if one was read by the legacy rules.
+        # labels if one has its label by any heading.
         if (
             node
             and kept
@@ -154,16 +153,13 @@ class NewNames:
         if origin is None or origin.source != self._notes.source:
             return
         path = origin.item[: -len(SUFFIX)]
-        is_legacy = uses_legacy_rules(self._replica)
-        if told_label(node, path, is_legacy=is_legacy) == label_of(node.node.label):
+        if told_label(node, path) == label_of(node.node.label):
             return
         read = partial(read_content, folder=folder, note=agreed)
         content = self._replica.read_store(read)
         if content is None:
             return
-        found = relabelling(
-            node, path, ArchivedFile(agreed.item, content), is_legacy=is_legacy
-        )
+        found = relabelling(node, path, ArchivedFile(agreed.item, content))
         notes, commands = self._notes, list[Executable]()
         if found.label is not None:
             commands.append(PatchNode(key, label=found.label))
