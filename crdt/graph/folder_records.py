@@ -42,9 +42,6 @@ class UnshareRecord(msgspec.Struct, frozen=True):
     path: str
     id: str
     """Random, so that a device acts on each request once."""
-    seen: dict[str, int]
-    """The requesting device's version vector of the space, for the person's devices.
-    Only 0.8.0 reads it."""
     preparing: str = ""
     """The requesting device, until it has made the personal notes. The others wait."""
     outdated: list[str] = []

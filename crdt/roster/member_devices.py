@@ -74,7 +74,7 @@ class MemberDevices:
 
     def next_key(self, device: DeviceId) -> bytes | None:
         """Return the key that a device announced for use after a role change, or None
-        (0.6.0 announces none).
+        if it has announced none yet.
         """
         keys = (e for e in self.requests[device] if e.kind is RequestKind.NEXT_KEY)
         return next((each.subject for each in keys), None)

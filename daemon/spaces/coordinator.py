@@ -190,7 +190,6 @@ class SpaceCoordinator(MeshListener):
             [e.owner.replica.totals.events for e in spaces if e.space in self._left],
             self._awake_ms() // _RETRY_MS,
             person.state.recovery_seed and has_caught_up(person.personal),
-            person.outdated_devices(),
             [(e.identity.device, {*e.mesh.connections.linked}) for e in spaces],
             [
                 e.mesh.view.member_devices.retired(e.mesh.view.holding.vector)

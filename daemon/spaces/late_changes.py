@@ -366,7 +366,7 @@ def _settle(
             command = replace(
                 trashing(each.key, each.departure, is_shared=replica.is_shared),
                 forwarded=[*map(device_tag, editors)],
-                # Devices of 0.9.0 leave the mark on a note that they restore.
+                # A restored note may still have the mark of its move.
                 unless_restored=is_unchanged,
             )
             commands.append(command)

@@ -172,7 +172,7 @@ class NotesLeftBehind:
     async def _find_namesakes(self, space: str, paths: list[str]) -> dict[str, str]:
         """Return the other spaces' paths of files with the names of `paths`.
 
-        A device of 0.9.0 records no successor, so only the name hints at it.
+        If a move has no record of its successor, only the name hints at that.
         """
         others = [each for name, each in self._changes.spaces.items() if name != space]
         folders = [(each, e) for each in others for e in each.notes_folders.reports()]

@@ -27,8 +27,8 @@ _REFUSED: Final = Message(
 )
 _JOINING_FIX: Final = Message(
     "attention.joining.fix",
-    "This waits until one of your devices in the space, and an admin's device with"
-    " Fractality 0.7.0 or later, have synced.",
+    "This waits until one of your devices in the space, and an admin's device, have"
+    " synced.",
 )
 _OFFERED: Final = Message(
     "attention.offered", "another device of yours is in this space, but this one is not"
@@ -103,9 +103,3 @@ def _of_open(person: PersonSpaces, space: RunningSpace) -> Iterator[Attention]:
     own = person.own(space.space)
     if own is not None and own.state == "joined" and not own.escrow:
         yield Attention("notice", "backup", "", _NO_ESCROW)
-    if person.state.of(space.space).spreads and (old := person.outdated_devices()):
-        cause = Message(
-            "attention.follow_needs_upgrade",
-            "versions before 0.7.0 do not follow into shared spaces",
-        )
-        yield Attention("notice", "upgrade", ", ".join(old), cause)

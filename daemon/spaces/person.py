@@ -4,8 +4,6 @@ from copy import deepcopy
 from functools import partial
 from typing import Any, Final
 
-from msgspec.structs import replace
-
 from crdt.graph.commands import PutUnlisted
 from crdt.graph.folder_records import (
     FolderRecord,
@@ -16,9 +14,7 @@ from crdt.graph.folder_records import (
 from crdt.graph.records import SHARED_STATE_KEY, Metadata
 from crdt.ids import DeviceId
 from crdt.roster.roster import Roster
-from crdt.store.sources.note_rules import is_upgraded
 from crdt.store.space_state import LocalSpaces, write_local_spaces
-from daemon.core.version import VERSION
 from daemon.spaces.open_space import RunningSpace
 from daemon.spaces.records import (
     DeviceRecord,
@@ -78,7 +74,6 @@ class PersonSpaces:
 
     async def publish(self, space: str, record: DeviceRecord) -> None:
         """Write this device's membership record for a space, if it has changed."""
-        record = replace(record, version=VERSION)
         if record != self.own(space):
             await self.save()
             await self.write(
@@ -120,24 +115,6 @@ class PersonSpaces:
     def pending_unshares(self) -> list[UnshareRecord]:
         """Return the unshare requests on which this device has not acted yet."""
         return [e for e in self.unshared if e.id not in self.state.of(e.space).unshared]
-
-    def outdated_devices(self, since: tuple[int, int] = (0, 7)) -> list[str]:
-        """Return the names of own devices not known to run release `since` or later."""
-        return sorted(
-            self.device_name(device)
-            for device in self.personal.mesh.view.other_devices
-            if not any(is_upgraded(e, since=since) for e in self._versions(device))
-        )
-
-    def _versions(self, device: DeviceId) -> list[str]:
-        """Return lower bounds on a device's release. Its records supply them even
-        without a connection.
-        """
-        peer = self.personal.mesh.view.record(device)
-        if peer.version is not None:
-            return [peer.version]
-        records = (each[device] for each in self.records.values() if device in each)
-        return [peer.last_version or "", *(each.version for each in records)]
 
     def elsewhere(self) -> dict[str, DeviceRecord]:
         """Return, by space id, another own device's membership record for each space

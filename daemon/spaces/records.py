@@ -56,8 +56,6 @@ class DeviceRecord(msgspec.Struct, frozen=True, omit_defaults=True):
     """A hash of the contacts in `escrow`, to detect when it must be renewed."""
     welcomes: dict[DeviceId, bytes] = {}
     """The sealed `SpaceAccess` for each added device that has not joined yet."""
-    version: str = "0.7.0"
-    """The device's release. Records exist since 0.7.0, this field since 0.9.0."""
 
     @property
     def device(self) -> DeviceId:

@@ -3,23 +3,18 @@
 from collections.abc import Iterator
 from typing import Final
 
-from crdt.ids import DeviceId, format_id
-from crdt.roster.member_requests import MemberRequest, RequestKind, device_of_key
+from crdt.ids import DeviceId
+from crdt.roster.member_requests import MemberRequest, RequestKind
 from daemon.spaces.open_space import RunningSpace, ask_admins, is_admin
 from daemon.spaces.person import PersonSpaces
 from daemon.spaces.records import device_field
 from daemon.spaces.roles import remove_present
-from daemon.sync.devices.relays import is_relay
 from daemon.sync.devices.status_messages import WAITS_FOR_ADMIN
 from daemon.system.attention import Attention
 from fractality_client.messages import Message
 
 _STILL_READS: Final = Message(
     "attention.still_reads", "it is revoked, but can still read this space"
-)
-_UNMATCHED: Final = Message(
-    "attention.unmatched",
-    "it may be a device that you have revoked; versions before 0.7.0 do not tell",
 )
 _WAITS_FOR_DEVICE: Final = Message(
     "attention.waits_for_device.fix",
@@ -54,7 +49,6 @@ def pending_revocations(
     """Yield the revoked devices that may still read a space."""
     if space is not None:
         pending, fix = _still_in(person, space), WAITS_FOR_ADMIN
-        yield from _unmatched(person, space)
     else:
         records = person.records.get(space_id, {}).items()
         pending = {d for d, e in records if person.is_revoked(d) and e.state != "out"}
@@ -103,23 +97,3 @@ def _still_in(person: PersonSpaces, space: RunningSpace) -> set[DeviceId]:
         _remaining(person, space),
     )
     return {personal for (personal, _), left in remaining.items() if left & present}
-
-
-def _unmatched(person: PersonSpaces, space: RunningSpace) -> Iterator[Attention]:
-    """Yield own devices without a record, if they may be revoked ones of 0.6.0."""
-    view, known = space.mesh.view, person.state.of(space.space).devices
-    removed = (e for e in person.roster.members.values() if e.is_removed)
-    if not {e.device for e in removed if not is_relay(e)} - {d for d, _ in known}:
-        return
-    siblings = view.member_devices.siblings(space.identity.device) & view.other_devices
-    matched = {each for _, each in known}
-    next_keys = filter(None, map(view.member_devices.next_key, matched))
-    for each in sorted(siblings - matched - {*map(device_of_key, next_keys)}):
-        fix = Message(
-            "attention.unmatched.fix",
-            "If you still use it, update Fractality there and let it sync. If not, an"
-            " admin removes it: fractality revoke {id}",
-            id=format_id(each),
-        )
-        name = view.name(view.holding.roster.members[each])
-        yield Attention("problem", "revocation", name, _UNMATCHED, fix)

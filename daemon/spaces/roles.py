@@ -111,9 +111,9 @@ async def change_role(space: RunningSpace, name: str, role: Role) -> None:
     keys = [view.member_devices.next_key(each.device) or b"" for each in changing]
     if not all(keys):
         message = Message(
-            "space.role_needs_upgrade",
-            "Each device of {name} must first sync with Fractality 0.7.0 or later."
-            " Nothing was changed. Wait for that, or remove and invite them again.",
+            "space.role_needs_sync",
+            "Each device of {name} must first sync with this space. Nothing was"
+            " changed. Wait for that, or remove and invite them again.",
             name=member.name,
         )
         raise ConflictError(message)

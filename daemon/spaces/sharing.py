@@ -210,11 +210,11 @@ async def _former_source(
 
 def is_unrecorded(person: PersonSpaces, folder: Path, space: RunningSpace) -> bool:
     """Whether a shared folder awaits its `FolderRecord`, which follows the trashing of
-    its personal notes. False while an own device is outdated.
+    its personal notes.
     """
     sources = {e.source for e in space.notes_folders.reports() if e.path == str(folder)}
     recorded = {each.source for each in person.folders if each.space == space.space}
-    return not sources <= recorded and not person.outdated_devices()
+    return not sources <= recorded
 
 
 async def plan_move(person: PersonSpaces, paths: Sequence[Path], to: Path) -> Crossing:

@@ -22,7 +22,7 @@ from typing import Final
 import msgspec
 from msgspec.structs import replace
 
-from crdt.errors import ConflictError, InvalidError
+from crdt.errors import InvalidError
 from crdt.graph.folder_records import UnshareRecord
 from crdt.ids import format_id
 from daemon.formats.folder_marker import has_marker, marked_around, marked_space
@@ -64,14 +64,6 @@ async def request_unshare(person: PersonSpaces, path: Path) -> str | None:
     marked = await asyncio.to_thread(marked_space, path)
     space_id = space.space if space else marked
     if vault and (record := _record(person, vault, path, space_id, folder)):
-        if record.source and (outdated := person.outdated_devices(since=(0, 8))):
-            message = Message(
-                "unshare.needs_upgrade",
-                "{devices} would go on sharing it. Update Fractality there first, and"
-                " let it connect. Nothing was changed.",
-                devices=", ".join(outdated),
-            )
-            raise ConflictError(message)
         shared = (e.field for e in person.folders if record.ends(e))
         await person.write(
             {**dict.fromkeys(shared), record.field: msgspec.to_builtins(record)}
@@ -167,13 +159,9 @@ def _record(
         source = ""  # they may have left the space, and kept their markers
     else:
         return None
-    opened = person.opened(space)
-    vector = opened.mesh.view.holding.vector if opened else {}
-    own = (device for _, device in person.state.of(space).devices)
-    seen = {format_id(each): vector[each] for each in own if each in vector}
     name = secrets.token_hex(_ID_BYTES)
     preparing = format_id(person.device) if folder is not None else ""
-    return UnshareRecord(space, source, vault.source, item, name, seen, preparing)
+    return UnshareRecord(space, source, vault.source, item, name, preparing)
 
 
 async def _release(

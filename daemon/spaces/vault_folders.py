@@ -176,8 +176,6 @@ class VaultFolders:
         if not is_read or not is_admitted(space):
             return None
         path = item_at(Path(folder.path).relative_to(vault.path).as_posix())
-        if record is None and (outdated := self._person.outdated_devices()):
-            return _waits_for_upgrade(folder.path, outdated)
         agreed = self._person.state.of(space.space).paths
         place = SharedPath(space.space, folder.source, vault.source, path)
         if place in self._just_placed:
@@ -439,16 +437,3 @@ def _occupied(vault: NotesFolderReport, record: FolderRecord) -> Attention:
     fix = Message("attention.path_occupied.fix", "If this persists, rename that.")
     path = str(Path(vault.path, record.path))
     return Attention("waiting", "notes_folder", path, cause, fix)
-
-
-def _waits_for_upgrade(path: str, devices: Sequence[str]) -> Attention:
-    cause = Message(
-        "attention.folder_needs_upgrade",
-        "your other devices keep personal copies of this folder, which drift apart",
-    )
-    fix = Message(
-        "attention.upgrade.fix",
-        "Update Fractality on {devices}, and let it connect.",
-        devices=", ".join(devices),
-    )
-    return Attention("waiting", "upgrade", path, cause, fix)
