@@ -143,7 +143,7 @@ class ProblemError(FractalityError):
 
     @cached_property
     def code(self) -> str | None:
-        """The problem's code, such as `node.not_found`; None from before 0.6.0."""
+        """The problem's code, such as `node.not_found`; None if it has none."""
         code = self.document.get("code")
         return None if code is None else str(code)
 

@@ -186,7 +186,7 @@ class GraphClient:
             "type": node_type,
             "network": network,
             "wait": None if wait is None else str(wait),
-            "syntax": None if syntax == "words" else syntax,  # older daemons refuse it
+            "syntax": syntax,
         }
         return self._ask(shapes.SearchList, "GET", "/v1/search", query=query)
 

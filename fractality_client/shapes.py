@@ -245,7 +245,7 @@ class CirclePost(msgspec.Struct, frozen=True):
     new: bool = False
     """Whether it is another member's, and this version was not marked as seen."""
     arrived: str | None = None
-    """When it or its last update arrived; null if 0.8.0 or older received it."""
+    """When it or its last update arrived; null if that was not recorded."""
     author: str = ""
     """The id of the member."""
     key: str = ""

@@ -1,7 +1,6 @@
 """Prints the daemon's list of what needs attention."""
 
 from collections.abc import Sequence
-from http import HTTPStatus
 from itertools import groupby
 from typing import Final
 
@@ -11,19 +10,14 @@ from daemon.cli.output import pasteable
 from daemon.cli.session import Session
 from daemon.cli.shapes import items
 from daemon.cli.text import safe_line
-from daemon.client import Client, Document, ProblemError
+from daemon.client import Client, Document
 
 _COLOURS: Final = {"question": "red", "problem": "red", "waiting": "yellow"}
 
 
-def fetch_attention(client: Client) -> list[Document] | None:
-    """Return the items that need attention; None if an older daemon is running."""
-    try:
-        return items(client.get("/v1/attention"))
-    except ProblemError as error:
-        if error.status != HTTPStatus.NOT_FOUND:
-            raise
-        return None
+def fetch_attention(client: Client) -> list[Document]:
+    """Return the items that need attention."""
+    return items(client.get("/v1/attention"))
 
 
 def stops_sync(entry: Document) -> bool:
@@ -66,6 +60,6 @@ def print_of_other_spaces(session: Session, kind: str) -> None:
     personal space would omit.
     """
     if session.space is None and session.has_shared_spaces():
-        found = fetch_attention(session.client()) or []
+        found = fetch_attention(session.client())
         if entries := [e for e in found if e["space"] and e["kind"] == kind]:
             print_attention(entries)

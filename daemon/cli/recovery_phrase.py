@@ -1,11 +1,9 @@
 """Shows and confirms a recovery phrase that was put off at the first start."""
 
-from http import HTTPStatus
 from typing import Final
 
 from daemon.cli.output import hint
 from daemon.cli.session import Session
-from daemon.client import ProblemError
 
 _ROUTE: Final = "/v1/recovery-phrase"
 
@@ -34,9 +32,4 @@ def confirm_phrase(session: Session) -> None:
 
 
 def _is_unconfirmed(session: Session) -> bool:
-    try:
-        return not session.client().get(_ROUTE)["confirmed"]
-    except ProblemError as error:
-        if error.status == HTTPStatus.NOT_FOUND:  # a daemon of 0.6.0 is still running
-            return False
-        raise
+    return not session.client().get(_ROUTE)["confirmed"]

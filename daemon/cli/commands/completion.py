@@ -161,7 +161,7 @@ def _named(client: Client, text: str) -> Document:
     """Return the nodes with a title or a path; a file on this disk comes first."""
     found: Document = {"keys": [], "similar": []}
     for name in [os.path.realpath(text), text] if os.path.isfile(text) else [text]:
-        with suppress(ProblemError):  # an older daemon may be running
+        with suppress(ProblemError):  # the name may be blank or too long
             found = client.get("/v1/named", {"name": name, "limit": LOOKED_UP})
         if found["keys"]:
             break

@@ -248,7 +248,6 @@ def passphrase(session: Session, *, reset: bool, keyring: bool) -> None:
     default=None,
     help="Set up a new home in the browser.  [default: if there is a terminal]",
 )
-@click.option("--relay", metavar="URL", hidden=True)
 @click.option(
     "--config",
     type=click.Path(exists=True, dir_okay=False, path_type=Path),
@@ -383,7 +382,7 @@ def _attention(session: Session) -> list[Finding]:
     """Return the running daemon's list of what needs attention."""
     try:
         client = connect(session.home, _ANSWER_SECONDS, space=session.shared_id)
-        entries = fetch_attention(client) or []
+        entries = fetch_attention(client)
     except (FractalityError, OSError):  # other findings tell why
         return []
     return [

@@ -111,17 +111,15 @@ def add(
         click.echo(f"{missing} Creating it.", err=True)
 
     def send(name: str | None) -> Document:
-        asked = {"path": str(wanted), "source": name, "new_thoughts": with_new_thoughts}
-        newer = {
+        asked = {
+            "path": str(wanted),
+            "source": name,
+            "new_thoughts": with_new_thoughts,
             "ignore": ignore,
             "share_existing": share_existing,
             "status_note": status_note,
         }
-        # An older daemon may be running.
-        more = {field: value for field, value in newer.items() if value}
-        added: Document = session.client().call(
-            "POST", "/v1/notes-folders", asked | more
-        )
+        added: Document = session.client().call("POST", "/v1/notes-folders", asked)
         return added
 
     answer = with_source(send, source, may_ask=not session.as_json)
@@ -160,7 +158,7 @@ def list_folders(session: Session) -> None:
         if each["cause"] or each["left_out"] or each.get("remarks"):
             print_why_notes_folder(each)
     if session.shared_id is not None:  # such as pictures that members do not get
-        entries = fetch_attention(session.client()) or []
+        entries = fetch_attention(session.client())
         wanted = "notice", "notes_folder"
         print_entries([e for e in entries if (e["level"], e["kind"]) == wanted])
     print_of_other_spaces(session, "notes_folder")
@@ -196,9 +194,12 @@ def configure(
     The choices apply to this device. Begin on the device whose settings you want to
     keep. Switching them off deletes nothing.
     """
-    asked = {"path": _chosen(session, path), "settings": settings, "plugins": plugins}
-    if status_note is not None:  # an older daemon may be running
-        asked["status_note"] = status_note
+    asked = {
+        "path": _chosen(session, path),
+        "settings": settings,
+        "plugins": plugins,
+        "status_note": status_note,
+    }
     answer = session.client().call("PATCH", "/v1/notes-folders", asked)
     if session.as_json:
         print_json(answer)
@@ -260,11 +261,12 @@ def resume(
     sync_ignored: bool = False,
 ) -> None:
     """Resume the notes folder PATH after a pause, a restore or a mass deletion."""
-    asked = {"path": _chosen(session, path), "deleted": deleted}
-    if delete_erased is not None:  # an older daemon may be running
-        asked["delete_erased"] = delete_erased
-    if sync_ignored:
-        asked["sync_ignored"] = True
+    asked = {
+        "path": _chosen(session, path),
+        "deleted": deleted,
+        "delete_erased": delete_erased,
+        "sync_ignored": sync_ignored,
+    }
     _change(session, "resume", asked, "is syncing again")
 
 

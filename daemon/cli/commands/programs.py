@@ -94,14 +94,15 @@ def add(
     """
     from daemon.core.home.home import keep_program_token
 
-    content = {"name": name, "write": can_write, "types": types, "networks": networks}
-    # Send these fields only if they are set: an older daemon may still be running.
-    newer = {
+    content = {
+        "name": name,
+        "write": can_write,
+        "types": types,
+        "networks": networks,
         "folders": folder_names(folders),
         "replace": can_replace,
         "matches": sees_matches,
     }
-    content |= {field: value for field, value in newer.items() if value}
     answer = session.client().call("POST", "/v1/programs", content)
     folder = folder_of_space(session.home, session.shared_id)
     path = keep_program_token(folder, name, answer["token"])

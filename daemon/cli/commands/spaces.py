@@ -440,8 +440,8 @@ def _add_folder(client: Client, folder: Path, *, may_ask: bool) -> None:
 def follow(session: Session, *, which: str, phrase: bool, force: bool) -> None:
     """Join SPACE on this device, without an invitation.
 
-    Devices do this by themselves, unless they left the space or you joined it with
-    version 0.6.0. An admin's daemon admits the device; nobody is asked.
+    Devices do this by themselves, unless they left the space or 'fractality space list'
+    only offers it. An admin's daemon admits the device; nobody is asked.
     """
     client = session.client()
     chosen = _shared(client, which)
@@ -579,9 +579,9 @@ def restore(
 ) -> None:
     """Add the shared spaces in the backup FILE that this home lacks.
 
-    Stop the daemon first. Your recovery phrase is read from standard input. A backup
-    that 0.6.0 made needs the phrase of the space, and makes this device an admin. Sync,
-    folders and daily backups of the spaces start paused.
+    Stop the daemon first. Your recovery phrase is read from standard input. If a
+    space has a phrase of its own, its backup may need that, and then makes this device
+    an admin. Sync, folders and daily backups of the spaces start paused.
     """
     from daemon.system.first_run.restoring import restore_space
 

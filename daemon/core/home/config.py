@@ -95,7 +95,7 @@ class Config(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     phone_app: Annotated[str, msgspec.Meta(pattern=r"^https://[!-~]+\Z")] | None = None
     """The address from which phones install the app."""
     relay: str | None = None
-    """Has no effect. The first release accepted it, and did nothing with it either."""
+    """Has no effect, but stored settings may have it."""
     log_level: Annotated[str, msgspec.Meta(pattern="^(debug|info|warning|error)$")] = (
         "info"
     )

@@ -2,7 +2,6 @@
 
 import contextlib
 import time
-from http import HTTPStatus
 from pathlib import Path
 from typing import Final
 
@@ -16,7 +15,7 @@ from daemon.cli.folder_path import FolderPath
 from daemon.cli.output import hint, print_json
 from daemon.cli.session import Session, pass_session
 from daemon.cli.text import safe_line
-from daemon.client import Client, Document, ProblemError
+from daemon.client import Client, Document
 from fractality_client.spaces import chosen_space, spaces_of_home
 
 _INVITATION: Final = "/v1/phones/invitation"
@@ -135,12 +134,7 @@ def _chosen_phone(client: Client, phone_id: str | None) -> Document:
 
 def _choose_relay(client: Client) -> str | None:
     """Return the app's address at a relay that the person trusts, if there is one."""
-    try:
-        found: list[str] = client.get("/v1/phones/hosts")["items"]
-    except ProblemError as error:
-        if error.status == HTTPStatus.NOT_FOUND:  # a daemon before 0.6.0
-            return None
-        raise
+    found: list[str] = client.get("/v1/phones/hosts")["items"]
     for app in found:
         hint(
             f"A relay serves the phone app at {safe_line(app)}\nWhoever controls that"

@@ -315,7 +315,7 @@ def search(
 def _print_found_posts(client: Client, words: str) -> None:
     try:
         found = items(client.get("/v1/search/posts", {"q": words, "limit": _POSTS}))
-    except ProblemError:  # an older daemon, or a program's token
+    except ProblemError:  # a program's token may not search posts
         return
     if found:
         click.secho("\nPosts in your circles", bold=True)

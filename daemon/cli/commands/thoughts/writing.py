@@ -248,7 +248,7 @@ def unlink(
 
 
 class _PulseCommand(click.Command):
-    """A command that also accepts `pulse KEY AMOUNT`, as the first release did."""
+    """A command that also accepts `pulse KEY AMOUNT`."""
 
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
         """Treat a number after a single key as the amount, unless it names a node."""
