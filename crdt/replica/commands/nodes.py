@@ -4,8 +4,7 @@ Deleting moves a node to the trash; a node outside the trash is called visible. 
 "of the program" are internal fields that Fractality maintains, such as a note's origin.
 """
 
-import zlib
-from typing import Any, Final
+from typing import Any
 
 import msgspec
 
@@ -62,8 +61,6 @@ from crdt.replica.commands.outcome import Outcome
 from crdt.replica.commands.text_merging import forget_given_text
 from crdt.replica.staging.write_batch import WriteBatch
 from fractality_client.messages import Message
-
-_SPREAD_MS: Final = 3600 * 1000
 
 
 def put_node(
@@ -169,16 +166,11 @@ def delete_node(
 
 
 def set_aside(batch: WriteBatch, number: int, before: Node) -> Outcome:
-    """Move an unused placeholder or tag to the trash, until something links to it.
-
-    Devices up to 0.5.0 count this as a deletion, and pause sync after many deletions
-    within a minute. So the deletion times, which users never see, are spread over the
-    past hour.
-    """
-    earlier_ms = zlib.crc32(before.key.encode()) % _SPREAD_MS if batch.has_others else 0
-    deleted_ms = max(batch.now_ms - earlier_ms, 0)
+    """Move an unused placeholder or tag to the trash, until something links to it."""
     metadata = as_unused(before.metadata)
-    return replace_node(batch, number, before, deleted_ms=deleted_ms, metadata=metadata)
+    return replace_node(
+        batch, number, before, deleted_ms=batch.now_ms, metadata=metadata
+    )
 
 
 def restore_node(batch: WriteBatch, command: RestoreNode | Revive) -> Outcome:
@@ -363,8 +355,7 @@ def _patched(metadata: Metadata, patch: Metadata) -> Metadata:
 def _with_edited_front(before: Node, metadata: Metadata) -> Metadata:
     """Return a note's new metadata, with the same change made in its front matter.
 
-    Otherwise each device would rewrite those lines itself, and older releases would use
-    a different style.
+    Otherwise each device would rewrite those lines itself.
     """
     origin = origin_of(before)
     if origin is None or not origin.front:

@@ -63,8 +63,8 @@ class VaultSettings(msgspec.Struct, frozen=True, omit_defaults=True):
     """The format of `{{date}}` in a template, in the notation of Moment.js."""
     time_format: str = ""
     daily_plugin: DailySettings | None = None
-    """The settings of the active daily notes plugin; None if no device of 0.9.0 or
-    later has read the plugins' files.
+    """The settings of the active daily notes plugin; None if no device has read the
+    plugins' files.
     """
     unusable_in_plugins: tuple[str, ...] = ()
     excluded: tuple[str, ...] = ()
@@ -83,9 +83,7 @@ def read_settings(files: Mapping[str, bytes]) -> VaultSettings:
     unusable: list[str] = []
     app = _fields(APP_FILE, files.get(APP_FILE), unusable)
     daily = _fields(DAILY_FILE, files.get(DAILY_FILE), unusable)
-    # Faults of this file are not listed. A device of 0.7.0 would then find that the
-    # shared settings differ from its own, and replace them.
-    templates = _fields(TEMPLATES_FILE, files.get(TEMPLATES_FILE), [])
+    templates = _fields(TEMPLATES_FILE, files.get(TEMPLATES_FILE), unusable)
 
     path = partial(_path, unusable=unusable)
     location, notes = app.get("newFileLocation"), ""

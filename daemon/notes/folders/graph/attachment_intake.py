@@ -258,8 +258,6 @@ class AttachmentIntake:
             if not self._renew_copy(replica, copy, merged.disputed, sides, changes):
                 self._add_copy(replica, copy, (), changes)
         file = self._replacing(replica, key, merged.file, [own], _MERGES)
-        # This lets a device of 0.5.0 or 0.6.0 that has this file accept the merge.
-        file = replace(file, before=with_replaced(stored.file.hash, file.before))
         # Another folder may still have to merge its edits with a settled conflict.
         file = replace(file, base=present.base if file.hash == present.hash else None)
         changes[key] = replace(stored, file=file, merged=None)

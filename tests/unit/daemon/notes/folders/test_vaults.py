@@ -90,7 +90,7 @@ def test_texts_written_in_the_graph_give_the_same_graph(pair, seed):
 
 @pytest.mark.parametrize("copies", [0, 120])
 def test_a_folder_that_is_added_makes_only_placeholders_that_stay(pair, copies):
-    """Notes are read before pictures; a device of 0.5.0 would count the others."""
+    """Notes are read before pictures, whose links must get no placeholders."""
     vault, laptop = some_vault(random.Random(1)), pair[0]
     for number in range(copies):
         vault.add(

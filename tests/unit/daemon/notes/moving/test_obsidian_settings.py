@@ -107,7 +107,7 @@ SETS = [{"id": "Work"}, {"id": "Home", "day": DAYS}]
     ],
 )
 def test_daily_notes_follow_the_plugin_that_is_on(files, expected):
-    """The settings that devices of 0.8.0 read do not depend on the plugins."""
+    """The settings of the core plugin do not depend on the other plugins."""
     files = {DAILY_FILE: {"folder": "Diary"}} | files
     found = read_settings({name: json.dumps(e).encode() for name, e in files.items()})
     assert found.daily_notes == expected
