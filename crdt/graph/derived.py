@@ -2,8 +2,7 @@
 
 A derived edge has a mark in its metadata. `PutEdge` replaces the metadata and
 `DeleteEdge` removes the mark, so an edge without it is as a person wanted it, present
-or deleted. The name is not one of `origin.PROGRAM`: 0.5.0 could not copy such an edge
-when a key is renamed.
+or deleted.
 """
 
 from typing import Final

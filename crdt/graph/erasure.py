@@ -113,7 +113,7 @@ def without_first_values(key: NodeKey, held: Entries, client: int) -> Entries:
     if shown == overlays and all(_is_part_of(each, node) for each in bases if each):
         return held
     base = dict([new_node_entry(node, client)])
-    # A removal by an older program is an overlay, and may give the node its version.
+    # A removal can be an overlay without a value, and give the node its version.
     return shown | base if fold_node(key, shown | base) == node else overlays | base
 
 

@@ -1,8 +1,7 @@
 """Stores a file's read and execute permissions in the metadata of its node.
 
 A *shared mode* is the part of a file's mode that all devices share: whether its group
-and others may read it, and whether its owner may execute it. Older devices preserve
-these fields, like all reserved metadata.
+and others may read it, and whether its owner may execute it.
 """
 
 import stat

@@ -126,7 +126,7 @@ class Handovers(msgspec.Struct, frozen=True):
         for _, _, each in found:
             if each.generation == use.generation:
                 return KeyUse(each.to, each.to_generation)
-        # Devices up to 0.5.0 write no handover entry, and only name the successor.
+        # A rename without a handover entry only names its successor.
         node = self.node(use.key)
         if node is None or any(each.version >= node.version for each in found):
             return None
@@ -151,7 +151,7 @@ def is_handed_over(entries: Mapping[str, str]) -> bool:
 def _generation(entries: Mapping[str, str]) -> int:
     """Return the last generation of a key.
 
-    Devices up to 0.5.0 state none: their restore after a handover begins the next.
+    A restore after a handover that states no generation begins the next one.
     """
     begun = [
         found

@@ -57,7 +57,7 @@ class Move(msgspec.Struct, frozen=True, array_like=True, order=True):
 def recording(moves: Sequence[Move]) -> Iterator[Executable]:
     """Yield the commands that store records in the personal space.
 
-    They go into unused placeholders, which all releases sync and none lists.
+    They go into unused placeholders, which are synced but never listed.
     """
     for start in range(0, len(moves), _PER_NODE):
         encoded = msgspec.json.encode(moves[start : start + _PER_NODE])

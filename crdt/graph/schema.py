@@ -217,7 +217,7 @@ def body_stamp(node: Node, device: DeviceId | None = None) -> Entries:
 def edited_ms(entries: Mapping[str, str], device: DeviceId | None) -> int:
     """Return when a device last changed the body of a node, 0 if that is unknown.
 
-    None stands for all devices before 0.8.0, which do not name themselves.
+    None stands for the entry that names no device.
     """
     stamp = _overlay(entries.get(_body_suffix(device), ""))
     return 0 if stamp is None else stamp.time_ms
@@ -346,7 +346,7 @@ def _deleted_ms(
     def counts(suffix: str) -> bool:
         deleted = _decoded(_decode_tombstone, entries[suffix])
         if deleted is None or not deleted.fields:
-            return suffix == TOMBSTONE  # by an older program, which counts no edges
+            return suffix == TOMBSTONE  # this form counts no edges
         if suffix != TOMBSTONE and deleted.version == _LAST_VERSION:
             return False  # nothing could outlive it
         return (

@@ -2,8 +2,7 @@
 
 Rules of this file:
 1. A record identifies its passage by a hash, and is open while the note has that
-   passage. So an edit of the passage resolves the conflict, in any editor and with any
-   release.
+   passage. So an edit of the passage resolves the conflict, in any editor.
 2. A record depends only on the merge, so devices that both merge write the same record.
 3. Records from other devices are untrusted. Invalid ones are ignored.
 """

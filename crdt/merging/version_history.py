@@ -9,8 +9,8 @@ this file:
    ancestors.
 2. If devices have merged the same versions differently, the smallest text wins. So they
    cannot correct each other for ever.
-3. A merge by older rules loses to one by the current rules. Its device would repeat it,
-   so it is corrected by a new version, which every release accepts.
+3. A merge by older rules loses to one by the current rules. It is corrected by a new
+   version, which builds on all others.
 4. Two texts without a known base are not merged: both stay.
 5. A text that both sides had may have been copied by another program, or typed twice.
    It is the base, but where the last common version gives another result, that is a

@@ -133,7 +133,7 @@ class _YamlEditor:
         above, position = 0, starts[0]
         for at, old, new, name in members:
             if at is None and name is not None:
-                # After the comments at the end, as earlier releases write it.
+                # After the comments at the end.
                 end = ends[-1] if indent else len(text)
                 yield _Splice(end, end, self.lines(property_text(name, new), indent))
             elif at is None:

@@ -121,7 +121,7 @@ class Maintenance:
             self._connection.pragma("shrink_memory")
 
     def index_texts(self) -> bool:
-        """Reindex a batch of texts from an older release's index, the newest first.
+        """Reindex a batch of texts that an older index format lacks, the newest first.
 
         Returns whether more are left. Until then searches do not find them.
         """

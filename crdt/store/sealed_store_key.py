@@ -57,9 +57,9 @@ def _with_check(sealed: bytes, key: bytes, recovery_key: bytes) -> bytes:
 
 _NOT_SEALED: Final = Message(
     "setup.key_not_sealed",
-    "The recovery phrase cannot open this home, because it was never unlocked with"
-    " version 0.10.0 or later. Nothing was changed. Restore a backup, or pair a new"
-    " home with another of your computers.",
+    "The recovery phrase cannot open this home, because it was not unlocked since"
+    " Fractality was updated. Nothing was changed. Restore a backup, or pair a new home"
+    " with another of your computers.",
 )
 _OTHER_PHRASE: Final = Message(
     "setup.other_phrase",

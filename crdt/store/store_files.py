@@ -30,7 +30,7 @@ _CHECK_LABEL: Final = b"fractality store key check 1"
 PAGE_BYTES: Final = 1024
 """The page size of a new store: an edit changes a few bytes in about 20 pages.
 
-A store and its copies keep their page size. Up to 0.5.0 it was 4096.
+A store and its copies keep their page size. It can also be 4096.
 """
 
 

@@ -1,7 +1,6 @@
 """Makes the update by which a device writes the merge of a text's versions.
 
-Specification: docs/protocol/yjs-update.md, "Merges". To a device of version 0.1.0 it is
-an update like any other.
+Specification: docs/protocol/yjs-update.md, "Merges".
 """
 
 from collections.abc import Sequence
@@ -15,11 +14,11 @@ from crdt.yjs.rewrite import Deletes, encode_deletes, new_deletes
 from crdt.yjs.update import parse
 
 _RULES: Final = "\4"
-"""The letter of a merge's mark: the version of the merge rules; 0.9.0 had 3."""
+"""The letter of a merge's mark: the version of the merge rules."""
 
 
 def is_outdated_merge(update: bytes) -> bool:
-    """Whether a merge was made by the rules of an earlier release."""
+    """Whether a merge was made by an earlier version of the merge rules."""
     return mark_of(update) < _RULES.encode()
 
 

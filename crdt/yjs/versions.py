@@ -17,7 +17,7 @@ class VersionKind(IntEnum):
     WHOLE = 1
     TYPED = 2
     SPACES = 3
-    """Only white space was added. Version 0.1.0 does this where two texts met."""
+    """Only white space was added, as by a merge without a mark where two texts met."""
     MERGE = 4
     LATE = 5
     """Its author lacked a part of the base version."""

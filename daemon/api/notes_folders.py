@@ -160,7 +160,7 @@ def notes_folder_document(call: Call, report: NotesFolderReport) -> NotesFolderD
 async def _placed(service: Service, path: str) -> NotesFolderReport | None:
     """Return the shared notes folder at `path` if the daemon added it automatically.
 
-    Each is returned only once, so that adding it by hand, as in 0.6.0, still succeeds.
+    Each is returned only once, so that adding it by hand as well succeeds.
     """
     await service.coordinator.wait_settled(_PLACING_SECONDS)
     real = path if "\0" in path else await asyncio.to_thread(os.path.realpath, path)

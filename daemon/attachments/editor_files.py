@@ -1,7 +1,7 @@
 """Describes an editor's settings files as fields of the shared state node.
 
-They are not nodes. So no list, search or export has them, no token or phone can write
-them, and earlier releases pass them on unread. Specification: docs/protocol/files.md.
+They are not nodes. So no list, search or export has them, and no token or phone can
+write them. Specification: docs/protocol/files.md.
 """
 
 from typing import Final

@@ -43,7 +43,7 @@ class VectorKind(Enum):
     """How a body is embedded. The store appends the value to the model's tag."""
 
     FULL = b""
-    """Up to 0.8.0: the transformer reads 2,000 characters, and each passage."""
+    """The transformer reads 2,000 characters, and each passage. No longer computed."""
     DIGEST = b"d"
     """The transformer reads the digest, and each passage."""
     STATIC = b"s"

@@ -181,7 +181,7 @@ def read_passage(
     if stored is None or place >= len(passages):
         return None
     found = passages[place]
-    # Up to 0.5.0, passages were embedded with their markup.
+    # A stored passage may have been embedded with its markup.
     hashes = text_hash(without_markup(found.text)), text_hash(found.text)
     return found if stored[0] in hashes else None
 

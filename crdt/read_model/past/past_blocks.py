@@ -39,7 +39,7 @@ _BLOCKS_AT_ONCE: Final = 4
 _PACKED_THROUGH: Final = "past packed through"
 _PLAIN: Final = b"\0"
 _COMPRESSED: Final = b"\1"
-"""Precedes a zlib stream in rows of 0.6.0 and earlier."""
+"""Precedes a zlib stream. Such rows are only read."""
 _SMALL: Final = 200
 _COLUMNS: Final = "id, node, step, time_ms, device, is_lost, before"
 _BLOCK_COLUMNS: Final = "id, NULL, first_step, first_ms, NULL, NULL, changes"

@@ -90,8 +90,8 @@ def claims_by_edge(
 ) -> dict[EdgeId, list[PlacementClaim]]:
     """Return the placement claims of `child` edges; a plain link has none.
 
-    Devices up to 0.5.0 and programs move a node without claims: they make one edge
-    and delete another in the same transaction. Such a move gets its claims here.
+    A program can move a node without claims: it makes one edge and deletes another in
+    the same transaction. Such a move gets its claims here.
     """
     history = cache(partial(_EdgeHistory, batch))
     return {

@@ -83,7 +83,7 @@ def last_editors(batch: WriteBatch, key: NodeKey) -> dict[int, SideAuthor]:
 
 
 def last_editor(batch: WriteBatch, key: NodeKey) -> SideAuthor:
-    """Return who edited a text last. A device before 0.8.0 leaves only the time."""
+    """Return who edited a text last. An entry may have a time, but no device."""
     unnamed = SideAuthor("", edited_ms(batch.node_entries(key), None))
     editors = unnamed, *last_editors(batch, key).values()
     return max(editors, key=lambda each: each.time_ms)

@@ -218,7 +218,7 @@ def _note_other_taker(batch: WriteBatch, key: NodeKey, to: NodeKey) -> None:
     """Record that another device renamed or merged `key` into `to`.
 
     If this device chose another successor, that will be merged into `to`, too. This is
-    for devices up to 0.5.0, which write no handover entries.
+    for renames and merges that have no handover entry.
     """
     store = batch.connection
     given = read_given(store, HANDED_OVER, key)

@@ -137,7 +137,7 @@ class Erasures:
             self._erase([state], ErasureKind.VERSIONS, now_ms)
 
     def search_earlier(self, now_ms: int) -> bool:
-        """Scan the next shards for erasures that 0.5.0 merged; False when done."""
+        """Scan the next shards for erasures that were never queued; False when done."""
         with store_errors():
             return search_shards(self._writer, now_ms)
 

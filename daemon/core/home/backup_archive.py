@@ -30,10 +30,10 @@ END_OF_TAR: Final = bytes(2 * tarfile.BLOCKSIZE)
 
 
 class ArchiveContents(msgspec.Struct, frozen=True):
-    """The manifest of a backup archive. The defaults describe an archive of 0.6.0."""
+    """The manifest of a backup archive. The defaults describe one that has none."""
 
     personal: bool = True
-    """Whether it has `STORE_MEMBER`, which in 0.6.0 could also be a shared space."""
+    """Whether it has `STORE_MEMBER`, which without a manifest may be a shared space."""
     attachments: bool = True
     spaces: dict[
         Annotated[str, msgspec.Meta(pattern=r"\A[a-z2-7]{26}\Z")], list[bytes]

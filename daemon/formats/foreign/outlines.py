@@ -81,7 +81,7 @@ class _Topic(msgspec.Struct):
     arrows: list[dict[str, str]] = []
     tags: list[str] = []
     written: str = ""
-    """The text with its markup, from which a key is derived as in earlier releases."""
+    """The text with its markup, from which a key is derived."""
     original: str = ""
     """The id of the topic that it is a clone of."""
     is_in_cloned_branch: bool = False

@@ -33,7 +33,7 @@ class MarkerCheck:
         known, found = self._graph.marker_stamp, self._disk.marker_stamp()
         if found is None:
             return
-        # A folder that 0.7.0 added has no stamp yet.
+        # A folder may have no stored stamp yet.
         is_same = known is None or is_same_marker(known, found)
         if not is_same and (found == self._refused or not self._is_as_synced()):
             self._refused = found

@@ -70,13 +70,13 @@ def is_kept_attachment(path: str) -> bool:
 
 
 def may_be_attachment(item: str) -> bool:
-    """Whether a path syncs as an attachment, in this or an earlier release."""
+    """Whether a path syncs as an attachment, if the graph has it."""
     return _is_plain_attachment(item) and (is_helper(item) or not is_foreign(item))
 
 
 def is_device_file(path: str) -> bool:
-    """Whether a path is the status note or a helper file, which sync only if an earlier
-    release synced them.
+    """Whether a path is the status note or a helper file, which sync only if the graph
+    already has them.
     """
     return path == STATUS_NOTE or is_helper(path)
 

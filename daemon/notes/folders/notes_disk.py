@@ -563,7 +563,7 @@ class NotesDisk:
     def remove_leftovers(self) -> None:
         """Remove the temporary files that the last scan found, as after a crash."""
         for path in self.walked.hidden:
-            # Until 0.6.0, the prefix for attachments had one more letter.
+            # The prefix of an attachment's leftover may have one more letter.
             if posixpath.basename(path).startswith(self._prefix.removesuffix("-")):
                 self.discard(path)
 

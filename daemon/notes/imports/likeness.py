@@ -129,9 +129,7 @@ class Sample:
         return Likeness(size, len(held), equal, unsure)
 
     def has_older_nodes(self) -> bool:
-        """Whether an earlier release, which recorded no origins, has imported the
-        sampled items.
-        """
+        """Whether the sampled items were imported before, as nodes without origins."""
         found = [
             self._is_equal(item, node)
             for item in self._all

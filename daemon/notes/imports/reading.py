@@ -493,7 +493,7 @@ class SourceReading:
             and item not in self._seen
             and item not in self._unread
             and item in self._keys.by_item
-            and not is_helper(item)  # earlier releases imported those
+            and not is_helper(item)  # the graph may have those
         ]
         return not_ignored(missing, self.known.ignored)
 

@@ -26,9 +26,7 @@ class SourceIdentity(msgspec.Struct, frozen=True):
 
     name: str
     has_older_nodes: bool = False
-    """Whether nodes without an origin also belong to the source, having been imported
-    by an earlier release.
-    """
+    """Whether nodes without an origin also belong to the source."""
 
 
 class SourceKeys:

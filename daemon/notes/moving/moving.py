@@ -159,7 +159,7 @@ class _MovePlan:
                 self._add_file(self._node(key), to, wanted.name)
         for path, key in tree.files if self._folders else ():
             if (new := self.follow(path)) != path:
-                if not is_helper(path):  # earlier releases synced those
+                if not is_helper(path):  # the graph may have those
                     check_path(new, "to")
                 tree.check_personal(new)
                 self.files[key] = self._node(key), new

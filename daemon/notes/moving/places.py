@@ -37,10 +37,8 @@ source or `BESIDE`.
 """
 _VAULT: Final = "vault."
 """The field prefix for a vault's settings, followed by the hash of its source."""
-_SINCE_0_9: Final = ("daily_plugin", "unusable_in_plugins", "excluded")
-"""Settings that are stored as separate fields, because older devices replace the
-vault's field whole.
-"""
+_SEPARATE: Final = ("daily_plugin", "unusable_in_plugins", "excluded")
+"""Settings that are stored in fields of their own, beside the vault's field."""
 
 
 class NewFilePlaces:
@@ -67,7 +65,7 @@ class NewFilePlaces:
         name = _name(source)
         newer = {
             e: v
-            for e in _SINCE_0_9
+            for e in _SEPARATE
             if (v := self._fields.get(f"{name}.{e}")) is not None
         }
         try:
@@ -162,7 +160,7 @@ def share_settings(
         settings = replace(settings, daily_plugin=kept)
     if replica.may_write and shared != settings:
         fields = msgspec.json.decode(msgspec.json.encode(settings))
-        newer = {f"{name}.{each}": fields.pop(each, None) for each in _SINCE_0_9}
+        newer = {f"{name}.{each}": fields.pop(each, None) for each in _SEPARATE}
         change = PutUnlisted(
             key=SHARED_STATE_KEY, metadata={name: fields or None} | newer
         )

@@ -88,7 +88,7 @@ def restore_backup(
         spaces.extend(restorer.restore_all(parse_phrase(words)))
         folders = [home / FILES_NAME, *folders_beside(file)]
         take_attachments(database, file, archive, folders, found, is_copied=True)
-        # Backups of 0.5.0 and before do not name the folder of their schedule.
+        # A scheduled backup may not name the folder of its schedule.
         if (
             SCHEDULED_NAME.fullmatch(file.name)
             and read_schedule(database.writer) is None

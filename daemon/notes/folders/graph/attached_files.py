@@ -49,7 +49,6 @@ def placing_new_file(
 ) -> list[Executable]:
     """Return commands that assign a new attachment a path in its note's source.
 
-    Otherwise a device of 0.5.0 might assign one first, at the top of the vault.
     `default` is the folder to use if the space has no setting.
     """
     source = scope_of(visible_node(replica, note)).source

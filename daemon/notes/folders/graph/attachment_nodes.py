@@ -95,7 +95,7 @@ class AttachmentNodes:
         return {}
 
     def repairing(self, replica: Replica, key: NodeKey) -> Iterator[Executable]:
-        """Yield commands that replace a fileless conflict copy made by 0.6.0."""
+        """Yield commands that replace a conflict copy that is no node of a file."""
         node = visible_node(replica, key)
         if node is None or node.type != OTHER_VERSION or node.has_body:
             return

@@ -2,8 +2,8 @@
 
 The files may have synced on after the backup, so any entry may be outdated. Rules:
 
-1. Only in the very folder that was backed up is a missing file a deleted one. Backups
-   of 0.9.0 do not say which that was.
+1. Only in the very folder that was backed up is a missing file a deleted one. Not
+   every backup says which that was.
 2. That holds only for a space that syncs with other devices. Whoever has no other one
    restores a backup to get files back.
 3. A later version of a note is the base of its file only if the file has each of its

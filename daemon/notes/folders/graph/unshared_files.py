@@ -152,7 +152,7 @@ def take_over(
     present = {each.node for each in baseline}
     _follow_deletions(vault, folder, [heirs[e] for e in heirs.keys() - present])
     if outdated is not None:
-        # A computer with 0.8.0 records no ancestry, and attachments have none.
+        # A note may have been made without an ancestry, and attachments have none.
         others = [*new, *attachments]
         paired = vault.pair_old_copies(disk, others, lambda at: versions(new[at]))
         marks = {path: each.file for path, each in new.items()}

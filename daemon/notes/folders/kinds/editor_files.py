@@ -122,7 +122,7 @@ class EditorFileHandler(AttachmentHandler):
         else:
             merged = merge_settings(base, *sides)
         if merged is None:
-            if not is_valid_json(theirs):  # 0.7.0 shares such files
+            if not is_valid_json(theirs):  # the graph may hold such a file
                 precedence = _Precedence(is_own=True)
             return _unmerged(stored, other, precedence, is_new=is_new)
         cause = precedence.cause

@@ -107,7 +107,7 @@ def began(version: FileVersion) -> tuple[int, bool]:
     """Return when the first folder opted in to a file, and whether it already had the
     file.
 
-    The time is 0 if it is not known, as for a file of 0.7.0.
+    The time is 0 if it is not known.
     """
     found = (
         (count, name.startswith(_BROUGHT))
@@ -126,7 +126,7 @@ def supersedes(file: DescribedFile, digest: bytes, version: FileVersion) -> bool
     `version`).
 
     A hash in `before` does not show that: the version may have returned to earlier
-    bytes. It counts only if the vectors cannot be compared, as 0.6.0 drops them.
+    bytes. It counts only if the vectors cannot be compared: one may be missing.
     """
     theirs = version_of(file)
     if file.hash == digest.hex() or (theirs != version and descends(theirs, version)):
@@ -145,7 +145,7 @@ def had_file(file: DescribedFile, digest: bytes) -> bool:
 def has_more(entry: BaselineEntry, file: DescribedFile) -> bool:
     """Whether a file that matches its baseline has changes that its node lacks."""
     if file.hash == entry.digest.hex():
-        return 0 <= entry.file.size != file.size  # 0.6.0 could mix two descriptions
+        return 0 <= entry.file.size != file.size  # two descriptions were mixed
     return entry.file.size != 0 and not supersedes(
         file, entry.digest, version_in(entry)
     )
