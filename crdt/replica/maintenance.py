@@ -9,17 +9,19 @@ from itertools import accumulate
 from typing import Any, Final
 
 from crdt.read_model import stream_archive
+from crdt.read_model.migrations.older_texts import (
+    add_spellings,
+    has_older_texts,
+    index_older_texts,
+    lacks_spellings,
+)
 from crdt.read_model.past.node_past import TYPING_MS
 from crdt.read_model.past.past_blocks import is_packing_due, pack_changes
 from crdt.read_model.past.thinning import thin
 from crdt.read_model.saved_index import IndexSaver, unsaved_rows
 from crdt.read_model.text_search.text_index import (
-    add_spellings,
-    has_older_texts,
     has_queued_bodies,
-    index_older_texts,
     index_queued_bodies,
-    lacks_spellings,
     merge_texts,
 )
 from crdt.replica.graph_writer import GraphWriter

@@ -39,7 +39,7 @@ def migrate(connection: apsw.Connection) -> None:
 
 
 def is_legacy(connection: apsw.Connection) -> bool:
-    """Whether a store is one for `crdt.store.legacy_store`.
+    """Whether a store is one for `crdt.store.migrations.legacy_store`.
 
     Its number does not tell: the first migration was changed after it.
     """

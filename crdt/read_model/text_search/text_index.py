@@ -35,13 +35,8 @@ _CHANGES_IF_NONE: Final = 1
 """The change count that SQLite reports for an FTS5 "merge" that did nothing."""
 _QUEUED_AT_ONCE: Final = 500
 _QUEUED_CHARACTERS: Final = 500_000
-_RESPELLED_CHARACTERS: Final = 200_000
 _TERMS_AT_ONCE: Final = 4_000
 _UPDATING: Final = threading.Lock()
-_UNINDEXED: Final = "SELECT value FROM setting WHERE name = 'unindexed texts'"
-_WITHOUT_SPELLINGS: Final = (
-    "SELECT value FROM setting WHERE name = 'texts without spellings'"
-)
 
 
 def replace_texts(
@@ -74,7 +69,7 @@ def replace_texts(
 
 def _columns(node: Node, body: str, extracted: str | None) -> tuple[str, str, str]:
     whole = body if extracted is None else f"{body}\n{extracted}"
-    texts = node.label, whole, _indexed_properties(node)
+    texts = node.label, whole, indexed_properties(node)
     label, whole, rest = map(index_text, texts)
     spellings = {each: None for text in texts for each in spellings_in(text)}
     return label, whole, " ".join([rest, *map(spelling_term, spellings)])
@@ -122,7 +117,7 @@ def index_queued_bodies(connection: apsw.Connection) -> list[str]:
 
 def has_same_properties(one: Node, other: Node) -> bool:
     """Whether the index holds the same for two nodes, besides label and body."""
-    return _indexed_properties(one) == _indexed_properties(other) and (
+    return indexed_properties(one) == indexed_properties(other) and (
         one.metadata.get("file") == other.metadata.get("file")
     )
 
@@ -176,56 +171,6 @@ def _words(terms: Iterable[str]) -> Iterator[SpelledWord]:
             yield index_text(spelling), spelling
 
 
-def index_older_texts(connection: apsw.Connection, count: int) -> bool:
-    """Reindex up to `count` nodes that an older version indexed, the newest first.
-
-    Writes in the caller's transaction. Returns whether more are left.
-    """
-    row = connection.execute(_UNINDEXED).fetchone()
-    if row is None:
-        return False
-    last = int(row[0])
-    index_again(connection, range(last, max(0, last - count), -1))
-    if last <= count:
-        connection.execute("DELETE FROM setting WHERE name = 'unindexed texts'")
-    else:
-        connection.execute(
-            "UPDATE setting SET value = ? WHERE name = 'unindexed texts'",
-            (last - count,),
-        )
-    return last > count
-
-
-def lacks_spellings(connection: apsw.Connection) -> bool:
-    """Whether nodes indexed by an older version still lack their accented spellings."""
-    return connection.execute(_WITHOUT_SPELLINGS).fetchone() is not None
-
-
-def add_spellings(connection: apsw.Connection) -> list[str]:
-    """Index the spellings of some nodes of an older version, the newest first.
-
-    Writes in the caller's transaction; see `replace_texts` for the result.
-    """
-    last, size = int(connection.execute(_WITHOUT_SPELLINGS).get), 0
-    end = max(0, last - _QUEUED_AT_ONCE)
-    texts: list[tuple[int, Node, str]] = []
-    while last > end and size < _RESPELLED_CHARACTERS:
-        if (node := read_node(connection, last)) and node.deleted_ms is None:
-            body = body_of(connection, last, node)
-            extracted = current_file_texts(connection, {last: node}).get(last, "")
-            text = f"{node.label} {body} {extracted} {_indexed_properties(node)}"
-            size += len(text)
-            if spellings_in(text):
-                texts.append((last, node, body))
-        last -= 1
-    connection.execute(
-        "UPDATE setting SET value = ? WHERE name = 'texts without spellings';"
-        " DELETE FROM setting WHERE name = 'texts without spellings' AND ? = 0",
-        (last, last),
-    )
-    return replace_texts(connection, texts, are_new=False)
-
-
 def merge_texts(connection: apsw.Connection) -> bool:
     """Merge some parts of the index, as each commit adds one; return if more are left.
 
@@ -244,11 +189,6 @@ def merge_all_texts(connection: apsw.Connection, *, is_first: bool) -> bool:
     before = connection.total_changes()
     connection.execute(_MERGE, (8 * (-_MERGED_PAGES if is_first else _MERGED_PAGES),))
     return connection.total_changes() - before > _CHANGES_IF_NONE
-
-
-def has_older_texts(connection: apsw.Connection) -> bool:
-    """Whether nodes indexed by an older version still need reindexing."""
-    return connection.execute(_UNINDEXED).fetchone() is not None
 
 
 def properties(node: Node) -> list[str]:
@@ -274,7 +214,7 @@ def file_name(node: Node) -> str:
     return name if name.lower().endswith(NOTE_SUFFIX) else ""
 
 
-def _indexed_properties(node: Node) -> str:
+def indexed_properties(node: Node) -> str:
     lines = properties(node)
     if node.key.casefold() in node.label.casefold():
         del lines[0]  # the label already has the key, as in most imported notes

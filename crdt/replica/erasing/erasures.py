@@ -25,12 +25,12 @@ from crdt.read_model.past.trash import count_restorable, expired_nodes
 from crdt.read_model.rows import read_node
 from crdt.read_model.text_search.word_forms import clear_stem_cache
 from crdt.replica.commands.bringing_back import cancel_erasure
-from crdt.replica.erasing.earlier_erasures import search_shards
 from crdt.replica.erasing.erasure_commit import stage_erasure, stage_new_bases
 from crdt.replica.erasing.node_scrub import former_files, scrub_node, sources_of
 from crdt.replica.erasing.region_names import drop_unused_words
 from crdt.replica.erasing.store_scrub import StoreScrub
 from crdt.replica.graph_writer import GraphWriter
+from crdt.replica.migrations.earlier_erasures import search_shards
 from crdt.replica.staging.mass_deletions import AT_LEAST, SHARE
 from crdt.store.database import Database
 from crdt.store.devices import OWN_DEVICE, device_ids

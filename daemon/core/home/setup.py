@@ -68,7 +68,7 @@ from fractality_client import platform
 from fractality_client.messages import Message
 
 if TYPE_CHECKING:
-    from crdt.store.legacy_store import LegacyStore
+    from crdt.store.migrations.legacy_store import LegacyStore
 
 AskPassphrase = Callable[[], str]
 OF_SHARED_SPACE: Final = Message(
@@ -210,7 +210,7 @@ def restored_store(
     """Make the store of a new device in an empty folder, and yield it open."""
     # These load Yjs, which the other commands here do not wait for.
     from crdt.replica.restore import create_store_from_backup, pause_outside
-    from crdt.store.legacy_store import LegacyStore
+    from crdt.store.migrations.legacy_store import LegacyStore
 
     legacy = LegacyStore(backup) if is_legacy(backup) else None
     person = legacy.origin()[0] if legacy else read_record(backup).person_name
@@ -241,7 +241,7 @@ def write_converted(
     legacy: "LegacyStore", folder: Path, key: bytes, identity: Identity
 ) -> None:
     """Convert a legacy store into a store of the current format in `folder`."""
-    from crdt.replica.upgrading import convert_legacy
+    from crdt.replica.migrations.upgrading import convert_legacy
 
     now_ms = time.time_ns() // 1_000_000
     convert_legacy(

@@ -23,7 +23,7 @@ from crdt.ids import EdgeId, NodeKey, edge_id
 from crdt.properties import property_lines
 from daemon.formats.held import HeldRecords
 from daemon.formats.labels import label_of
-from daemon.formats.markdown import legacy_export, notes, properties
+from daemon.formats.markdown import notes, properties
 from daemon.formats.markdown.attachments import told_by
 from daemon.formats.markdown.graph_file import (
     GRAPH_FILE,
@@ -31,6 +31,7 @@ from daemon.formats.markdown.graph_file import (
     NoteLine,
     digest_of,
 )
+from daemon.formats.markdown.migrations import legacy_export
 from daemon.formats.markdown.note_bytes import TAGS, TITLE
 from daemon.formats.markdown.note_index import NoteIndex
 from daemon.formats.markdown.note_names import ResolvedLinks, folded, gives_edge

@@ -33,9 +33,9 @@ from daemon.core.home.home import (
 )
 from daemon.core.home.home_exchange import install_joined_device
 from daemon.core.home.machine_home import SYSTEM_HOME
+from daemon.core.home.migrations.upgrade import upgrade_home
 from daemon.core.home.ports import KeptPorts
 from daemon.core.home.setup import load_secrets, open_key
-from daemon.core.home.upgrade import upgrade_home
 from daemon.core.installation import install_command
 from daemon.system.backups.backups import backup_age
 from daemon.system.doctor.space_examination import examine_spaces, stored_spaces

@@ -34,8 +34,8 @@ from crdt.store.store_files import (
 )
 from daemon.core.home.home import has_store
 from daemon.core.home.home_exchange import former_stores, waiting_stores
+from daemon.core.home.migrations.upgrade import announcement
 from daemon.core.home.setup import load_secrets
-from daemon.core.home.upgrade import announcement
 from daemon.system.finding import CheckFailedError, Finding, check
 
 RESTORE: Final = (
@@ -160,7 +160,7 @@ def _is_legacy(connection: Connection) -> bool:
 
 
 def _legacy(connection: Connection, home: Path) -> str:
-    from crdt.store.legacy_store import LegacyStore
+    from crdt.store.migrations.legacy_store import LegacyStore
 
     with store_errors():
         return announcement(home, LegacyStore(connection).left_behind(), " ")

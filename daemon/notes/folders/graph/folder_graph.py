@@ -42,7 +42,7 @@ from crdt.read_model.origins import item_keys
 from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.replica.replica import Replica
 from crdt.store.database import Connection
-from crdt.store.sources.agreed_files import convert_agreed_files
+from crdt.store.migrations.agreed_files import convert_agreed_files
 from crdt.store.sources.departures import Departure, Destination
 from crdt.store.sources.ignored_files import write_ignore_record
 from crdt.store.sources.notes_folders import (

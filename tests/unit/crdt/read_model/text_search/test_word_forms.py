@@ -8,6 +8,7 @@ import pytest
 from crdt.graph.commands import PutBody, PutNode
 from crdt.graph.scope import NodeScope
 from crdt.read_model.graph_reader import GraphReader
+from crdt.read_model.migrations import older_texts
 from crdt.read_model.scoped_reader import ScopedReader
 from crdt.read_model.text_search import text_index
 from crdt.read_model.text_search.languages import stop_words
@@ -116,7 +117,7 @@ def test_an_older_store_is_searched_while_it_gets_spellings(tmp_path, monkeypatc
         do(device, PutNode("b", "B"), PutBody("b", "organização"))
     with Database(tmp_path, STORE_KEY) as database:
         database.writer.execute(MIGRATION.read_text())
-    monkeypatch.setattr(text_index, "_RESPELLED_CHARACTERS", 1)
+    monkeypatch.setattr(older_texts, "_RESPELLED_CHARACTERS", 1)
 
     def found(*queries):
         with GraphReader(device.database, device.replica.index) as reader:

@@ -1,6 +1,6 @@
-"""Finds the erasures that a store received while it was used by 0.5.0 or earlier.
+"""Finds the erasures that a store received before it had a queue of erasures.
 
-Those releases merge an erasure like any change, and keep the content in their past.
+They were merged like any change, so the history of their nodes still has the content.
 """
 
 from typing import Final

@@ -1,12 +1,12 @@
-"""Reads a legacy store: the store or a backup of release 0.1.0a.
+"""Reads a legacy store or backup: one without the table `renamed`.
 
 Its shards and bodies still mean the same, but its signed formats do not: identity,
-roster, envelopes and circles. So no migration can upgrade it; `crdt.replica.upgrading`
-makes a new store of it. Rules of this file:
+roster, envelopes and circles. So no script can migrate it, and
+`crdt.replica.migrations.upgrading` makes a new store of it. Rules of this file:
 
 1. Nothing is written.
-2. Only tables that 0.1.0b left alone are read. It migrated such a store, and then
-   could not open it.
+2. Only tables that the scripts up to version 20 leave alone are read. These may have
+   run on such a store.
 """
 
 from collections import defaultdict
@@ -41,7 +41,7 @@ class LegacyStore:
     """An open legacy store."""
 
     def __init__(self, connection: Connection) -> None:
-        """Raise `OlderStoreError` if the store is older than release 0.1.0a."""
+        """Raise `OlderStoreError` if the store has a version below `VERSION`."""
         if connection.pragma("user_version") < VERSION:
             message = (
                 "This store is older than the first release. Nothing was changed."

@@ -34,7 +34,7 @@ from crdt.store.database import Connection, Database, connect, write_copy
 from crdt.store.devices import OWN_DEVICE
 from crdt.store.editors import claim_editors
 from crdt.store.journal import read_totals
-from crdt.store.legacy_store import LegacyStore
+from crdt.store.migrations.legacy_store import LegacyStore
 from crdt.store.settings import write_left_behind
 from crdt.store.sqlite_errors import store_errors
 from crdt.store.statements import write_keys

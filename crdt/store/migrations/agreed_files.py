@@ -1,4 +1,4 @@
-"""Reads the separate baseline that attachments had until 0.6.0."""
+"""Converts the table `agreed_file`, the former separate baseline of attachments."""
 
 import apsw
 import msgspec

@@ -1,4 +1,4 @@
-"""Reads a note that release 0.1.0a exported.
+"""Reads a note of a legacy export, which has no hidden graph file.
 
 Such a note describes its node in the field `fractality` of its front matter. All other
 fields are metadata. If the text was edited since, its links and tags count, too.
@@ -54,7 +54,7 @@ class _EdgesBlock(msgspec.Struct, frozen=True):
 
 
 def parse(file: ArchivedFile) -> Note | None:
-    """Parse a note that 0.1.0a exported; return None for any other note.
+    """Parse a note of a legacy export; return None for any other note.
 
     Raises `InvalidError` if its `fractality` field is damaged.
     """
