@@ -106,7 +106,8 @@ async def _enlarge(
 ) -> None:
     """Add cells around real vectors, and make the tree anew as an upgrade does."""
     sql, model = relay.sql, ENGLISH.tag
-    cells = dict(await cell_tables.read_cell_page(sql, model, 0, CELLS_OF_A_BILLION))
+    present = "SELECT cell_id, centre FROM cell WHERE model = $1 AND NOT is_split"
+    cells = {row["cell_id"]: row["centre"] for row in await sql.fetch(present, model)}
     taken = {cell for (cell,) in await sql.fetch("SELECT cell_id FROM cell")}
     added: dict[int, bytes] = {}
     while missing := CELLS_OF_A_BILLION - len(cells) - len(added):

@@ -14,8 +14,9 @@ import msgspec
 from consensus.circle_sets.forms import place_of_decision, place_of_vote
 from consensus.errors import InvalidRecordError
 from consensus.guests.verify import GuestVerification
-from consensus.opinions.analysis import METHOD
+from consensus.opinions.analysis import METHOD, VoteAnalysis
 from consensus.opinions.facets import facets_of
+from consensus.opinions.migrations.first_method import FirstAnalysis, FirstJointAnalysis
 from consensus.opinions.report import (
     CircleReport,
     Opinions,
@@ -48,6 +49,11 @@ from crdt.circle_records.lww_map import LwwMap
 from crdt.errors import InvalidError
 
 MAX_LINE_BYTES: Final = 2 * max(MAX_RECORD_BYTES, MAX_MODERATION_BYTES) + 256
+_ANALYSES: Final[dict[int, tuple[type[VoteAnalysis], type[VoteAnalysis]]]] = {
+    1: (FirstAnalysis, FirstJointAnalysis),
+    METHOD: (VoteAnalysis, VoteAnalysis),
+}
+"""By method: the analysis of the members' votes, and of all votes with guests."""
 
 
 class _Line(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -74,7 +80,7 @@ class _FileRecords(msgspec.Struct):
     invitations: dict[Author, InvitedMember] = {}
     guests: GuestVerification | None = None
     method: int = 1
-    """The version of the vote analysis. Files of 0.6.0 and earlier do not name it."""
+    """The version of the vote analysis. It is 1 in a file that does not name it."""
 
     def check_circle(self, circle: bytes) -> None:
         """Raise `ValueError` unless all records are of this circle."""
@@ -114,16 +120,13 @@ def verify(
         "result_hash": result.hash.hex(),
     }
     if with_report:
-        opinions = Opinions(
-            map(told_text, standing),
-            _kept(found.votes),
-            tree,
-            moderation,
-            method=method or found.method,
-        )
+        of_members, joint = _ANALYSES[method or found.method]
+        texts, votes = map(told_text, standing), _kept(found.votes)
+        opinions = Opinions(texts, votes, tree, moderation, analysis=of_members)
         shown["report"] = msgspec.to_builtins(_report(result, standing, opinions))
         if found.guests is not None:
-            shown["guest_report"] = msgspec.to_builtins(found.guests.report(opinions))
+            with_guests = found.guests.report(opinions, joint)
+            shown["guest_report"] = msgspec.to_builtins(with_guests)
     return shown
 
 

@@ -67,7 +67,7 @@ class CollectiveNode(msgspec.Struct, frozen=True):
     """Up to `SHOWN_CIRCLES` of the node's circles, those with most people first."""
     vector: bytes
     label_circles: int = 0
-    """How many circles have exactly `label`; 0 if stored before 0.6.0."""
+    """How many circles have exactly `label`; 0 until a migrated node is recomputed."""
 
     @property
     def strength(self) -> float:

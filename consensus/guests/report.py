@@ -15,9 +15,7 @@ from typing import Final
 
 import msgspec
 
-from consensus.guests.sparse_sides import SparseVoteTable
-from consensus.opinions.analysis import METHOD, OpinionGroup, VoteAnalysis
-from consensus.opinions.first_method import FirstAnalysis
+from consensus.opinions.analysis import OpinionGroup, VoteAnalysis
 from consensus.opinions.groups import VoterGroups
 from consensus.opinions.report import (
     Opinions,
@@ -27,9 +25,9 @@ from consensus.opinions.report import (
     report_hash,
     text_table,
 )
-from consensus.opinions.sides import votes_by_author
 from consensus.opinions.stances import Stance, StanceCount, Stances
 from consensus.opinions.verdicts import TextVerdict
+from consensus.opinions.voters import votes_by_author
 from consensus.records.contribution import Author
 from consensus.records.moderation import GuestAccess, SetGuestRound
 from consensus.rule.invitations import InviteTree
@@ -114,7 +112,12 @@ class GuestReport(msgspec.Struct, frozen=True):
 class JointOpinions:
     """The votes of members and guests on the visible texts, and their sides."""
 
-    def __init__(self, members: Opinions, guests: GuestStances) -> None:
+    def __init__(
+        self,
+        members: Opinions,
+        guests: GuestStances,
+        analysis: type[VoteAnalysis] = VoteAnalysis,
+    ) -> None:
         self.texts: Final = members.texts
         self.moderation: Final = members.moderation
         self._members = members
@@ -136,14 +139,7 @@ class JointOpinions:
                     self.stances.setdefault(id_, {})[voter] = stance
         self.cast: Final = votes_by_author(self.stances)
         """How many votes each voter has cast."""
-        counted = partial(_counted, members.tree)
-        self._analysis = (
-            VoteAnalysis(self.stances, counted)
-            if members.analysis.method == METHOD
-            else FirstAnalysis(
-                self.stances, counted, partial(SparseVoteTable, self.stances)
-            )
-        )
+        self._analysis = analysis(self.stances, partial(_counted, members.tree))
 
     @property
     def sides(self) -> VoterGroups | None:

@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING
 from consensus.guests.access import round_id
 from consensus.guests.report import GuestReport, GuestStances, JointOpinions
 from consensus.guests.signed import read_guest_vote
+from consensus.opinions.analysis import VoteAnalysis
 from consensus.opinions.report import Opinions
 from consensus.rule.parameters import Preset
 from crdt.errors import ForgedError, InvalidError, PeerError
@@ -56,14 +57,14 @@ class GuestVerification:
             raise ValueError(detail)
         on_it[guest] = vote.stance
 
-    def report(self, members: Opinions) -> GuestReport:
+    def report(self, members: Opinions, analysis: type[VoteAnalysis]) -> GuestReport:
         """Return the report. Raises `InvalidError` if too many guests claim a code."""
         with_code = {guest for guest, has_code in self._guests.values() if has_code}
         if len(with_code) > len(members.moderation.code_hashes):
             detail = "more guests have used a code than the founders have made"
             raise InvalidError("file", detail)
         guests = GuestStances(self._stances, with_code)
-        return JointOpinions(members, guests).report(self._name)
+        return JointOpinions(members, guests, analysis).report(self._name)
 
 
 _NO_FOUNDING = "it is not the founding of a circle with guests"

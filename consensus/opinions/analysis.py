@@ -8,13 +8,13 @@ from typing import Final, TypeAlias
 import msgspec
 
 from consensus.opinions.groups import VoterGroups, groups_of
-from consensus.opinions.sides import active_voters, votes_by_author
 from consensus.opinions.stances import StanceCount, Stances
 from consensus.opinions.verdicts import TextVerdict, distinction, verdict_of
+from consensus.opinions.voters import active_voters, votes_by_author
 from consensus.records.contribution import Author
 
 METHOD: Final = 2
-"""The version of the rules for groups and lists. Up to 0.6.0 it was 1."""
+"""The version of the rules for groups and lists."""
 _DISTINCTIVE: Final = 5
 
 Counted: TypeAlias = Callable[[Sequence[Author]], list[Author]]

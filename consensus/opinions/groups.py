@@ -16,8 +16,8 @@ from typing import Final, TypeAlias
 import numpy as np
 
 from consensus.opinions.latent_classes import LatentClasses, VoteMatrix, growing_classes
-from consensus.opinions.sides import MIN_SIDE, MIN_VOTERS
 from consensus.opinions.stances import Stance, Stances
+from consensus.opinions.voters import MIN_SIDE, MIN_VOTERS
 from consensus.records.contribution import AUTHOR_BYTES, Author
 from consensus.rule.exact import Numbers
 

@@ -14,12 +14,11 @@ from typing import Any, Final
 
 import msgspec
 
-from consensus.opinions.analysis import METHOD, OpinionGroup, VoteAnalysis
+from consensus.opinions.analysis import OpinionGroup, VoteAnalysis
 from consensus.opinions.facets import Facet
-from consensus.opinions.first_method import FirstAnalysis
-from consensus.opinions.sides import MIN_VOTERS, VoteTable
 from consensus.opinions.stances import StanceCount, Stances, stances_of
 from consensus.opinions.verdicts import TextVerdict, agreement
+from consensus.opinions.voters import MIN_VOTERS
 from consensus.records.contribution import Author, Contribution
 from consensus.records.moderation import Moderation
 from consensus.records.vote import Vote
@@ -186,7 +185,7 @@ class Opinions:
         tree: InviteTree,
         moderation: Moderation = _UNMODERATED,
         *,
-        method: int = METHOD,
+        analysis: type[VoteAnalysis] = VoteAnalysis,
     ) -> None:
         """Count the members' current votes; `texts` includes hidden ones."""
         told = {each.id: each for each in texts if each is not None}
@@ -201,12 +200,7 @@ class Opinions:
         """The texts open to votes: live posts and guests' texts, unless hidden."""
         self.stances: Final[Stances] = stances_of(votes, self.texts)
         self.tree: Final = tree
-        stances, counted = self.stances, tree.first_counted
-        self.analysis: Final = (
-            VoteAnalysis(stances, counted)
-            if method == METHOD
-            else FirstAnalysis(stances, counted, lambda _: VoteTable(stances, tree))
-        )
+        self.analysis: Final = analysis(self.stances, tree.first_counted)
 
     def ranked(self) -> list[bytes]:
         """Return the ids of voted texts, the most supported across groups first."""

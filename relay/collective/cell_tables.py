@@ -23,7 +23,7 @@ class MapCell(msgspec.Struct, frozen=True):
     model: bytes
     centre: bytes
     branch_id: int | None
-    """None until the upgrade from 0.5.0 has put it into a tree."""
+    """None until `migrations.flat_cells` has put it into a tree."""
     is_split: bool
     is_emptied: bool
     """It was split, and its voices have moved."""
@@ -45,20 +45,6 @@ async def read_cells(
         f"SELECT {_COLUMNS} FROM cell WHERE cell_id = ANY($1::integer[])", ids
     )
     return {row[0]: MapCell(*row) for row in rows}
-
-
-async def read_cell_page(
-    connection: PostgresConnection, model: bytes, after: int, limit: int
-) -> list[tuple[int, bytes]]:
-    """Return a page of (id, centre) of unsplit cells, by id. Queries all shards."""
-    rows = await connection.fetch(
-        "SELECT cell_id, centre FROM cell WHERE model = $1 AND cell_id > $2"
-        " AND NOT is_split ORDER BY cell_id LIMIT $3",
-        model,
-        after,
-        limit,
-    )
-    return [(cell, centre) for cell, centre in rows]
 
 
 async def add_cells(

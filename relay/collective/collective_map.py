@@ -12,11 +12,11 @@ from crdt.keys.crypto import derive
 from relay.collective.branching import tend_branch
 from relay.collective.computing import compute_cell
 from relay.collective.directory import CellDirectory
+from relay.collective.migrations.flat_cells import upgrade
 from relay.collective.placing import place_voices
 from relay.collective.recounting import check_votes
 from relay.collective.splitting import MAX_HOME_VOICES, MapLimits, continue_split
 from relay.collective.takedowns import KnownTakedowns
-from relay.collective.upgrading import upgrade
 from relay.open_circles.work import QueuedJob, WorkKind
 from transport.relay.receiving import RelayKeys
 

@@ -14,9 +14,10 @@ import msgspec
 
 from consensus.collective.cells import COPIES, vector_of
 from consensus.collective.voices import MAP_PRESETS, Voice, reference_of, voice_record
-from relay.collective import branching, takedown_marks, upgrading, voice_tables
+from relay.collective import branching, takedown_marks, voice_tables
 from relay.collective.cell_tables import work_keys
 from relay.collective.directory import CellDirectory
+from relay.collective.migrations.flat_cells import adopt_cells
 from relay.collective.takedowns import KnownTakedowns
 from relay.database.connecting import PostgresConnection
 from relay.open_circles.work import WorkKind, ask_for
@@ -101,7 +102,7 @@ async def _begin_model(
     connection: PostgresConnection, model: bytes, centre: bytes
 ) -> None:
     """Make the tree of a model, unless another worker is faster."""
-    if not await upgrading.adopt_cells(connection, model):
+    if not await adopt_cells(connection, model):
         await branching.add_first_cell(connection, model, centre)
 
 

@@ -52,7 +52,7 @@ async def replace_words(
 ) -> None:
     """Update the word index from a cell's `former` nodes to its `present` nodes."""
     before, after = _indexed(cell, former), _indexed(cell, present)
-    # Release 0.5.0 had no index. Its nodes are those without `label_circles`.
+    # A node without `label_circles` awaits recomputation, and is in no index yet.
     known = _indexed(cell, (each for each in former if each.label_circles))
     unchanged = known & after
     had, has = _rows(before - unchanged), _rows(after - unchanged)

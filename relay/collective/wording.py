@@ -30,7 +30,7 @@ def writers(node: CollectiveNode) -> str:
 
 def votes(node: CollectiveNode, affirm: int, dissent: int) -> str:
     """Return a sentence with the votes on one text of a node."""
-    if not node.label_circles:  # release 0.5.0 stored sums over different texts
+    if not node.label_circles:  # its votes are sums over different texts
         return "Votes are being counted again."
     if not (affirm or dissent):
         return "No member has voted on this post."

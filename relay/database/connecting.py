@@ -180,8 +180,8 @@ async def share(connection: PostgresConnection) -> None:
     """
     if not await _take(connection, "pg_try_advisory_lock_shared"):
         message = (
-            "A relay of an earlier release uses this database, or a command that needs"
-            " it alone. Nothing was changed: stop that first."
+            "Another program needs this database alone, such as a restore. Nothing was"
+            " changed: stop that first."
         )
         raise StoreInUseError(message)
 

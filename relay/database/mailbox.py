@@ -83,7 +83,7 @@ class Mailbox(RunningPart):
         """Connect, and make or migrate the tables.
 
         Raises a `StoreError` if the database cannot be used, and `StoreInUseError` if
-        a relay of an earlier release uses it.
+        another program has locked it.
         """
         await parts.enter_async_context(self._writer)
         await parts.enter_async_context(self._reader)

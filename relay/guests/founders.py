@@ -6,7 +6,6 @@ from typing import Final
 import msgspec
 
 from consensus.guests.access import link_of
-from consensus.opinions.analysis import METHOD
 from crdt.errors import ForgedError
 from crdt.keys.crypto import Domain, verify_signature
 from relay.guests import reading
@@ -82,7 +81,7 @@ class FounderVisit:
         """Return a part of the guest report; non-founders get the public one."""
         if request.part == 0:
             if self._author in view.records.founders:
-                report = await held.report(view, method=min(request.method, METHOD))
+                report = await held.report(view)
             else:
                 try:
                     report = await self._guests.public_report(self._link)

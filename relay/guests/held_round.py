@@ -15,7 +15,6 @@ import msgspec
 
 from consensus.guests.access import round_id
 from consensus.guests.report import GuestReport, JointOpinions
-from consensus.opinions.analysis import METHOD
 from consensus.opinions.report import Opinions, ToldText
 from consensus.opinions.rounds import draw_weight, drawn_order, ranked_texts
 from consensus.opinions.stances import StanceCount
@@ -79,15 +78,11 @@ class RoundView(msgspec.Struct, frozen=True):
     contributions: Sequence[ToldText]
     texts: Mapping[bytes, ToldText]
 
-    def opinions(self, method: int = METHOD) -> Opinions:
-        """Analyse the members' votes; `method` is the version of the analysis rules."""
+    def opinions(self) -> Opinions:
+        """Analyse the members' votes."""
         records = self.records
         return Opinions(
-            self.contributions,
-            records.votes,
-            records.tree,
-            records.moderation,
-            method=method,
+            self.contributions, records.votes, records.tree, records.moderation
         )
 
 
@@ -112,7 +107,7 @@ class HeldRound:
         self._viewing, self._ordering = asyncio.Lock(), asyncio.Lock()
         self._order: tuple[_Made, Sequence[ToldText], Sequence[float]] = _Made(), (), ()
         self._dice = Random()  # noqa: S311  # the order is no secret
-        self._reports: dict[int, tuple[_Made, GuestReport]] = {}
+        self._report: tuple[_Made, GuestReport] | None = None
 
     async def view(self, max_age_ms: int = FRESH_MS) -> RoundView:
         """Return a view of the circle that is at most `max_age_ms` old."""
@@ -138,25 +133,23 @@ class HeldRound:
         _, texts, weights = self._order
         return [texts[at] for at in drawn_order(weights, self._dice.expovariate)]
 
-    async def report(
-        self, view: RoundView, max_age_ms: int = 0, method: int = METHOD
-    ) -> GuestReport:
-        """Return the report on members' and guests' votes, by analysis version
-        `method`. Votes younger than `max_age_ms` may be missing.
+    async def report(self, view: RoundView, max_age_ms: int = 0) -> GuestReport:
+        """Return the report on members' and guests' votes. Votes younger than
+        `max_age_ms` may be missing.
         """
-        deps, known = self._deps, self._reports.get(method)
+        deps, known = self._deps, self._report
         if known and self._is_recent(known[0], view, max_age_ms):
             return known[1]
         async with deps.reporting:
             stamp = await deps.reader.read(reading.read_stamp, self.circle)
-            votes, known = (view.records.revision, stamp), self._reports.get(method)
+            votes, known = (view.records.revision, stamp), self._report
             if known is None or not (
                 known[0].votes == votes or self._is_recent(known[0], view, max_age_ms)
             ):
                 packed = await deps.reader.read(reading.read_votes, self.circle)
-                report = await deps.compute(_reported, view, packed, method)
+                report = await deps.compute(_reported, view, packed)
                 made = _Made(deps.steady_ms(), view.records.text_sums, votes)
-                known = self._reports[method] = made, report
+                known = self._report = made, report
             return known[1]
 
     def _is_recent(self, made: _Made, view: RoundView, max_age_ms: int) -> bool:
@@ -206,7 +199,7 @@ def _weighted(
     return [view.texts[id_] for id_ in ids], weights
 
 
-def _reported(view: RoundView, packed: reading.PackedVotes, method: int) -> GuestReport:
+def _reported(view: RoundView, packed: reading.PackedVotes) -> GuestReport:
     moderation = view.records.moderation
     guests = packed.unpacked(moderation.code_hashes)
-    return JointOpinions(view.opinions(method), guests).report(view.records.name)
+    return JointOpinions(view.opinions(), guests).report(view.records.name)

@@ -19,7 +19,6 @@ from crdt.roster.statement import Statement, decode_statement
 from relay.open_circles.change_tables import CircleRevision, LaterRecords
 from relay.open_circles.record_tables import KeptCircle
 from transport.circle_sync.sorted_names import SortedNames
-from transport.relay.sharing_messages import NAME_BYTES
 
 _PRESETS: Final = {preset.value.byte: preset for preset in Preset}
 _OBSERVER: Final = new_paired_identity(
@@ -43,7 +42,6 @@ class HeldCircle:
         self.sets: Final = RecordSets(membership, {}, self.preset.value.dimension)
         self._load(stored.entries, stored.votes, stored.moderation)
         self._sorted: dict[ItemKind, tuple[SetSum, SortedNames]] = {}
-        self._prefixes: dict[ItemKind, tuple[SetSum, frozenset[bytes]]] = {}
 
     @property
     def weight(self) -> int:
@@ -66,14 +64,6 @@ class HeldCircle:
         total, known = self.sets.sum(kind), self._sorted.get(kind)
         if known is None or known[0] != total:
             known = self._sorted[kind] = total, SortedNames.of(self._names(kind))
-        return known[1]
-
-    def prefixes(self, kind: ItemKind) -> frozenset[bytes]:
-        """Return the id prefixes of a record set, by which 0.5.0 compares sets."""
-        total, known = self.sets.sum(kind), self._prefixes.get(kind)
-        if known is None or known[0] != total:
-            found = frozenset(each.id[:NAME_BYTES] for each in self._names(kind))
-            known = self._prefixes[kind] = total, found
         return known[1]
 
     def catch_up(self, later: LaterRecords) -> bool:
@@ -110,7 +100,7 @@ class HeldCircle:
         moderation: Iterable[bytes],
     ) -> None:
         """Cache stored votes, moderation records and entries of posts (`places`). Skips
-        former members' posts, which earlier releases left in the tables.
+        former members' posts, which the tables may still have.
         """
         members = self.sets.members
         self.sets.load_places(each for each in places if each.author in members)

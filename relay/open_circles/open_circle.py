@@ -96,13 +96,6 @@ class OpenCircle:
             names = await asyncio.to_thread(held.sorted_names, kind)
         return (await asyncio.to_thread(answer_ranges, names, ranges)).ranges
 
-    async def lacking(self, kind: ItemKind, prefixes: Sequence[bytes]) -> list[int]:
-        """Return the indexes of the id `prefixes` that match no stored item."""
-        async with self._changing:
-            held = await self._present()
-            known = await asyncio.to_thread(held.prefixes, kind)
-        return [at for at, prefix in enumerate(prefixes) if prefix not in known]
-
     async def keep(self, kind: ItemKind, contents: Sequence[bytes]) -> KeptRecords:
         """Validate records, and store the valid ones durably.
 

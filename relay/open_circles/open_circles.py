@@ -106,15 +106,6 @@ class OpenCircles(RunningPart):
         """
         return await self._with(circle, lambda found: found.compare(kind, ranges))
 
-    async def lacking(
-        self, circle: CircleId, kind: ItemKind, prefixes: Sequence[bytes]
-    ) -> list[int]:
-        """Return the indexes of the id `prefixes` that match no stored item.
-
-        Raises `NotFoundError` if the relay does not keep the circle, or `StoreError`.
-        """
-        return await self._with(circle, lambda found: found.lacking(kind, prefixes))
-
     async def inspect(
         self, circle: CircleId, look: Callable[[HeldCircle], Found]
     ) -> Found:

@@ -28,7 +28,7 @@ class WorkKind(IntEnum):
     """The kinds of job, named for the data that they update; the most urgent first."""
 
     UPGRADE = 0
-    """The tables of an earlier release. Its key is empty."""
+    """What a migration of the tables has left to do. Its key is empty."""
     CIRCLE = 1
     """The consensus of a circle, by its id."""
     VOICES = 2

@@ -34,17 +34,14 @@ from transport.relay.guest_messages import FounderRequest
 from transport.relay.sharing import receive_member
 from transport.relay.sharing_messages import (
     MAX_ANCHORS,
-    NAME_BYTES,
     SHARING_PATH,
     AnchorsHeld,
     AskBranches,
-    AskCells,
     AskNodes,
+    AskRoot,
     BringAnchor,
     BringItems,
-    CompareItems,
     CompareRanges,
-    ItemsLacking,
     OpenCircleHere,
     RangesCompared,
     SharedSums,
@@ -154,7 +151,7 @@ class OpenWeb:
         self, member: "SharingMember", address: str, request: SharingRequest
     ) -> SharingAnswer:
         """Answer requests about the collective map; pass the rest to `member`."""
-        if not isinstance(request, AskCells | AskBranches | AskNodes):
+        if not isinstance(request, AskRoot | AskBranches | AskNodes):
             return await member.answer(request)
         while not self._questions.take(address, self._access_control.steady_ms()):  # noqa: ASYNC110  # tokens come by the clock
             await asyncio.sleep(1 / QUESTIONS_PER_SECOND)
@@ -206,11 +203,6 @@ class SharingMember:
         if circle is None:
             return SharingRefused(RefusalCause.MALFORMED)
         match request:
-            case CompareItems(kind, names):
-                starts = range(0, len(names), NAME_BYTES)
-                prefixes = [names[at : at + NAME_BYTES] for at in starts]
-                places = await self._circles.lacking(circle, kind, prefixes)
-                return ItemsLacking(tuple(places))
             case CompareRanges(kind, ranges):
                 step = await self._circles.compare(circle, kind, ranges)
                 return RangesCompared(tuple(step), await self._sums(circle))

@@ -27,7 +27,7 @@ from relay.database.connecting import (
 from relay.database.embedded_server import EmbeddedServer
 from relay.database.server_programs import server_account, server_programs
 from relay.server.relay_home import CODE_FILE, KEYS_FILE, RelayHome
-from relay.upkeep import backing_up, distributing, dumps, restoring
+from relay.upkeep import backing_up, distributing, restoring
 from relay.upkeep.backup_folder import (
     ARCHIVE,
     CONTENTS_FILE,
@@ -37,6 +37,7 @@ from relay.upkeep.backup_folder import (
     damaged,
     new_backup,
 )
+from relay.upkeep.migrations import dumps
 from relay.upkeep.takedown_file import save_takedowns, settle_takedowns
 
 _NO_ROOM: Final = (errno.ENOSPC, errno.EDQUOT, errno.EFBIG)

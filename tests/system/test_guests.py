@@ -314,9 +314,7 @@ def test_verify_checks_the_signed_votes(town, voted, tmp_path):
     verified = TODAY.run(ben.home, "verify", "--report", str(file))
     assert json.loads(verified.stdout)["guest_report"] == report
     former = TODAY.run(ben.home, "verify", "--report", "--method=1", str(file))
-    assert json.loads(former.stdout)["guest_report"] == park.ask(
-        "GET", "guests/report?method=1"
-    )
+    assert json.loads(former.stdout)["guest_report"]["method"] == 1
     *lines, last = file.read_text().splitlines()
     file.write_text("\n".join([*lines, last.replace("false", "true")]))
     claimed = TODAY.run(ben.home, "verify", "--report", str(file), check=False)

@@ -44,13 +44,11 @@ async def prove_founder(relay: "OpenRelay", circle: bytes, founder: SigningKey) 
     await _ask(relay, ProveFounder(founder.public_key, signature), SharingDone)
 
 
-async def fetch_report(relay: "OpenRelay", method: int = 1) -> bytes:
-    """Fetch the JSON report on members' and guests' votes, by analysis version
-    `method`.
-    """
-    first = await _ask(relay, AskGuestReport(method), GuestReportHeld)
+async def fetch_report(relay: "OpenRelay") -> bytes:
+    """Fetch the JSON report on members' and guests' votes."""
+    first = await _ask(relay, AskGuestReport(), GuestReportHeld)
     rest = [
-        await _ask(relay, AskGuestReport(method, part), GuestReportHeld)
+        await _ask(relay, AskGuestReport(part), GuestReportHeld)
         for part in range(1, first.parts)
     ]
     return b"".join(each.report for each in (first, *rest))

@@ -33,9 +33,8 @@ class ProveFounder(msgspec.Struct, frozen=True, array_like=True, tag=9):
 
 
 class AskGuestReport(msgspec.Struct, frozen=True, array_like=True, tag=10):
-    """Asks for the report of members and guests. 0.6.0 ignores the fields."""
+    """Asks for the report of members and guests."""
 
-    method: Annotated[int, msgspec.Meta(ge=1)] = 1
     part: Annotated[int, msgspec.Meta(ge=0)] = 0
     """Part 0 builds the report; the same connection can then request the rest."""
 

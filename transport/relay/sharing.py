@@ -30,27 +30,21 @@ from transport.relay.greeting import (
 from transport.relay.receiving import RelayKeys
 from transport.relay.relay_address import LINK_PATH, RelayAddress
 from transport.relay.sharing_messages import (
-    MAP_PAGE,
     MAX_BRANCHES,
     MAX_ITEMS,
     MAX_ITEMS_BYTES,
-    MAX_LISTED_CELLS,
     MAX_REQUEST_BYTES,
-    NAME_BYTES,
     SHARED,
     SHARING_PATH,
     AnchorsHeld,
     AskBranches,
-    AskCells,
     AskNodes,
+    AskRoot,
     BranchesHeld,
     BranchOnMap,
     BringAnchor,
     BringItems,
-    CellsHeld,
-    CompareItems,
     CompareRanges,
-    ItemsLacking,
     NodeOnMap,
     NodesHeld,
     OpenCircleHere,
@@ -70,7 +64,6 @@ ANSWER_SECONDS: Final = 60
 """The time in which the relay must validate and store an upload."""
 IDLE_SECONDS: Final = 60
 """A member has this time for the next request."""
-MAX_CELL_PAGES: Final = MAX_LISTED_CELLS // MAP_PAGE
 MAX_NODE_PAGES: Final = 16
 """The most pages of a cell's nodes to fetch, so that no relay can exhaust memory."""
 
@@ -99,7 +92,7 @@ class OpenRelay:
         self.public_key: Final = relay.public_key
         """The relay has proved that it has this key."""
         self.sums: Mapping[ItemKind, SetSum] = {}
-        """The relay's latest checksums of the circle's sets; none up to 0.5.0."""
+        """The relay's latest checksums of the circle's sets; empty before `open`."""
 
     async def open(self, founding: bytes, code: str = "") -> str:
         """Select or register a circle at the relay; return its receipt, if any.
@@ -128,24 +121,18 @@ class OpenRelay:
 
         `load` returns the contents of items by their ids. Raises `RelayError`.
         """
-        compare = self._lacking_by_ranges if self.sums else self._lacking_by_list
-        lacking, sent, refused = await compare(kind, names), 0, 0
+        lacking, sent, refused = await self._lacking(kind, names), 0, 0
         for start in range(0, len(lacking), MAX_ITEMS):
             for page in _pages(await load(lacking[start : start + MAX_ITEMS])):
                 refused += (await self._done(BringItems(kind, page))).refused
                 sent += len(page)
         return BroughtItems(sent, refused)
 
-    async def cells(self, model: bytes) -> dict[int, bytes]:
-        """Return the centres of the collective map, by cell. Raises `RelayError`."""
-        return await self._listed_cells(model, await self.ask(AskCells(model)))
-
     async def root(self, model: bytes) -> MapRoot:
         """Return the top of a model's tree of centres. Raises `RelayError`."""
-        answer = await self.ask(AskCells(model, as_tree=True))
-        if not isinstance(answer, BranchesHeld):  # a relay of 0.5.0 has one level
-            centres = await self._listed_cells(model, answer)
-            return MapRoot(1, centres, len(centres))
+        answer = await self.ask(AskRoot(model))
+        if not isinstance(answer, BranchesHeld):
+            raise RelayError(RelayFailure.MALFORMED)
         if not answer.branches:
             return MapRoot(1, {}, 0)
         top = answer.branches[0]
@@ -162,36 +149,20 @@ class OpenRelay:
             found += page
         return found
 
-    async def _listed_cells(
-        self, model: bytes, answer: SharingAnswer
-    ) -> dict[int, bytes]:
-        """Return all cells, given their first page."""
-        found: dict[int, bytes] = {}
-        for _ in range(MAX_CELL_PAGES):
-            if not isinstance(answer, CellsHeld):
-                break
-            found.update(answer.cells)
-            if len(answer.cells) < MAP_PAGE:
-                return found
-            answer = await self.ask(AskCells(model, max(found)))
-        raise RelayError(RelayFailure.MALFORMED)
-
     async def nodes(self, cell: int) -> list[NodeOnMap]:
         """Return all collective nodes of a cell. Raises `RelayError`."""
         found: list[NodeOnMap] = []
         for _ in range(MAX_NODE_PAGES):
             after = found[-1].id if found else b""
-            answer = await self.ask(AskNodes(cell, after, with_holders=True))
+            answer = await self.ask(AskNodes(cell, after))
             if not isinstance(answer, NodesHeld):
                 break
             found += answer.nodes
-            if len(answer.nodes) < MAP_PAGE and not answer.has_more:
+            if not answer.has_more:
                 return found
         raise RelayError(RelayFailure.MALFORMED)
 
-    async def _lacking_by_ranges(
-        self, kind: ItemKind, names: Sequence[ItemName]
-    ) -> list[bytes]:
+    async def _lacking(self, kind: ItemKind, names: Sequence[ItemName]) -> list[bytes]:
         """Return the ids that the relay lacks. The cost grows with the difference."""
         held = await asyncio.to_thread(SortedNames.of, names)
         ranges, lacking = opening_ranges(held), set[bytes]()
@@ -208,27 +179,11 @@ class OpenRelay:
                 return [name_of(key).id for key in sorted(lacking)]
         raise RelayError(RelayFailure.MALFORMED)
 
-    async def _lacking_by_list(
-        self, kind: ItemKind, names: Sequence[ItemName]
-    ) -> list[bytes]:
-        """Return the ids that a relay of 0.5.0 lacks, by sending it all of them."""
-        lacking: list[bytes] = []
-        for start in range(0, len(names), MAX_ITEMS):
-            some = names[start : start + MAX_ITEMS]
-            joined = b"".join(each.id[:NAME_BYTES] for each in some)
-            match await self.ask(CompareItems(kind, joined)):
-                case ItemsLacking(places) if all(0 <= at < len(some) for at in places):
-                    lacking += (some[place].id for place in places)
-                case _:
-                    raise RelayError(RelayFailure.MALFORMED)
-        return lacking
-
     async def _done(self, request: SharingRequest) -> SharingDone:
         answer = await self.ask(request)
-        if not isinstance(answer, SharingDone):
+        if not isinstance(answer, SharingDone) or answer.sums is None:
             raise RelayError(RelayFailure.MALFORMED)
-        if answer.sums is not None:
-            self._note(answer.sums)
+        self._note(answer.sums)
         return answer
 
     def _note(self, sums: SharedSums) -> None:

@@ -1,7 +1,7 @@
 """The messages by which a member uploads the records of an open circle to its relay.
 
 Specification: docs/protocol/open-circle.md. Rule: the member asks, the relay answers
-each request once. A release ignores further fields at the end of a message.
+each request once.
 """
 
 from typing import Annotated, Final, TypeAlias
@@ -20,12 +20,7 @@ from transport.relay.relay_address import MAX_CODE_CHARACTERS
 SHARING_PATH: Final = "/v1/open-circle"
 SHARED: Final = tuple(each for each in ItemKind if KIND_RULES[each].is_for_open_relay)
 """The record kinds that are uploaded. Excerpts and cards (which have addresses) stay
-among the members. A relay of 0.5.0, which sends no sums, would refuse moderation
-records.
-"""
-NAME_BYTES: Final = 8
-"""The length of an id prefix that distinguishes a circle's items. If two collide, the
-second is uploaded once the first is replaced.
+among the members.
 """
 MAX_ITEMS: Final = 4096
 """Items per request."""
@@ -35,9 +30,7 @@ MAX_ANCHOR_BYTES: Final = 256
 MAX_ANCHORS: Final = 128
 """The most anchors in one answer: one per person of a circle."""
 MAP_PAGE: Final = 400
-"""Cells or nodes in one answer."""
-MAX_LISTED_CELLS: Final = 64 * MAP_PAGE
-"""The number of cells from which a map is too large for 0.5.0, which lists them all."""
+"""The most nodes in one answer, and the most children of a branch."""
 MAX_BRANCHES: Final = 32
 """Branches per request."""
 MAX_HEIGHT: Final = 12
@@ -65,16 +58,8 @@ class OpenCircleHere(Confidential, frozen=True, array_like=True, tag=0):
     """An access code, map code or receipt; needed if the relay lacks the circle."""
 
 
-class CompareItems(msgspec.Struct, frozen=True, array_like=True, tag=1):
-    """Asks which items of one kind are missing, at a relay that sends no checksums."""
-
-    kind: ItemKind
-    names: Annotated[bytes, msgspec.Meta(max_length=MAX_ITEMS * NAME_BYTES)]
-    """The first bytes of their ids, concatenated."""
-
-
 class CompareRanges(msgspec.Struct, frozen=True, array_like=True, tag=6):
-    """One step of range-based set reconciliation, with a relay that sends checksums."""
+    """One step of range-based set reconciliation."""
 
     kind: ItemKind
     ranges: _Ranges
@@ -95,13 +80,10 @@ class BringAnchor(Confidential, frozen=True, array_like=True, tag=3):
     """The access code. A member of a circle that is open here does not need it."""
 
 
-class AskCells(msgspec.Struct, frozen=True, array_like=True, tag=4):
-    """Asks for the cells of one model on the collective map. Anybody may."""
+class AskRoot(msgspec.Struct, frozen=True, array_like=True, tag=4):
+    """Asks for the root of one model's tree on the collective map. Anybody may."""
 
     model: Annotated[bytes, msgspec.Meta(max_length=8)]
-    after: _Cell = 0
-    as_tree: bool = False
-    """Asks for the root of their tree instead. Relays before 0.6.0 ignore it."""
 
 
 class AskBranches(msgspec.Struct, frozen=True, array_like=True, tag=7):
@@ -115,8 +97,6 @@ class AskNodes(msgspec.Struct, frozen=True, array_like=True, tag=5):
 
     cell: _Cell
     after: Annotated[bytes, msgspec.Meta(max_length=16)] = b""
-    with_holders: bool = False
-    """Relays before 0.6.0 ignore it."""
 
 
 class HolderOnMap(msgspec.Struct, frozen=True, array_like=True):
@@ -141,19 +121,11 @@ class NodeOnMap(msgspec.Struct, frozen=True, array_like=True):
     people: _Count
     affirm: _Count
     dissent: _Count
-    """The votes against `label`. Relays before 0.6.0 sum them over different texts."""
+    """The votes against `label`."""
     holders: Annotated[
         tuple[HolderOnMap, ...], msgspec.Meta(max_length=MAX_HOLDERS)
     ] = ()
-    """The circles with most people. Relays before 0.6.0 send none."""
-
-
-class CellsHeld(msgspec.Struct, frozen=True, array_like=True, tag=4):
-    """The answer to `AskCells`: ids and centres, by id. A full page is not the last."""
-
-    cells: Annotated[
-        tuple[tuple[_Cell, _Vector], ...], msgspec.Meta(max_length=MAP_PAGE)
-    ]
+    """The circles with most people."""
 
 
 class BranchOnMap(msgspec.Struct, frozen=True, array_like=True):
@@ -170,7 +142,7 @@ class BranchOnMap(msgspec.Struct, frozen=True, array_like=True):
 
 
 class BranchesHeld(msgspec.Struct, frozen=True, array_like=True, tag=7):
-    """The requested branches that fit; or the root, if any, in answer to `AskCells`."""
+    """The requested branches that fit; or the root, if any, in answer to `AskRoot`."""
 
     branches: Annotated[tuple[BranchOnMap, ...], msgspec.Meta(max_length=MAX_BRANCHES)]
     cells: _Count = 0
@@ -178,16 +150,10 @@ class BranchesHeld(msgspec.Struct, frozen=True, array_like=True, tag=7):
 
 
 class NodesHeld(msgspec.Struct, frozen=True, array_like=True, tag=5):
-    """The answer to `AskNodes`, by ascending id. A full page is not the last."""
+    """The answer to `AskNodes`, by ascending id."""
 
     nodes: Annotated[tuple[NodeOnMap, ...], msgspec.Meta(max_length=MAP_PAGE)]
     has_more: bool = False
-
-
-class ItemsLacking(msgspec.Struct, frozen=True, array_like=True, tag=0):
-    """The answer to `CompareItems`: the indexes of the names that the relay lacks."""
-
-    places: Annotated[tuple[int, ...], msgspec.Meta(max_length=MAX_ITEMS)]
 
 
 class RangesCompared(msgspec.Struct, frozen=True, array_like=True, tag=6):
@@ -207,7 +173,7 @@ class SharingDone(Confidential, frozen=True, array_like=True, tag=1):
     """The generic success response: the valid new items of the request are durable."""
 
     sums: SharedSums | None = None
-    """The relay's current set checksums; releases up to 0.5.0 send none."""
+    """The relay's current set checksums; None in answer to `ProveFounder`."""
     refused: _Count = 0
     """How many items of the request the relay neither stored nor has newer
     versions of.
@@ -224,22 +190,19 @@ class SharingRefused(msgspec.Struct, frozen=True, array_like=True, tag=2):
 
 SharingRequest: TypeAlias = (
     OpenCircleHere
-    | CompareItems
     | CompareRanges
     | BringItems
     | BringAnchor
-    | AskCells
+    | AskRoot
     | AskBranches
     | AskNodes
     | FounderRequest
 )
 SharingAnswer: TypeAlias = (
-    ItemsLacking
-    | RangesCompared
+    RangesCompared
     | SharingDone
     | SharingRefused
     | AnchorsHeld
-    | CellsHeld
     | BranchesHeld
     | NodesHeld
     | FounderAnswer

@@ -160,12 +160,7 @@ async def get_guest_report(call: Call, query: ReportQuery) -> web.Response:
     """Return the report of all votes to a founder, and to members if it is public."""
     circle = circle_of(call)
     guests = GuestRound(circle, is_public=_settings(circle).is_report_public)
-    report = await guests.report(query.method)
-    if report.method != query.method:  # a relay of 0.6.0
-        members = await call.service.bridge.reporting.opinions(circle, query.method)
-        joint = await asyncio.to_thread(JointOpinions, members, await guests.stances())
-        report = await asyncio.to_thread(joint.report, report.name)
-    return json_response(report)
+    return json_response(await guests.report())
 
 
 @route(

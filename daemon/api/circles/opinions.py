@@ -35,8 +35,8 @@ class RoundQuery(Request, frozen=True):
 class ReportQuery(Request, frozen=True):
     """Which report to make."""
 
-    method: Annotated[int, msgspec.Meta(ge=1, le=METHOD)] = METHOD
-    """1 gives the report and the hash of 0.6.0."""
+    method: Annotated[int, msgspec.Meta(ge=METHOD, le=METHOD)] = METHOD
+    """The version of the vote analysis."""
     space: str | None = None
 
 
@@ -162,7 +162,7 @@ async def get_round(call: Call, query: RoundQuery) -> web.Response:
 async def get_report(call: Call, query: ReportQuery) -> web.Response:
     """Return what a circle thinks, as its votes tell it."""
     reporting = call.service.bridge.reporting
-    return json_response(await reporting.report(circle_of(call), query.method))
+    return json_response(await reporting.report(circle_of(call)))
 
 
 @route(

@@ -218,11 +218,7 @@ class Circles(RunningPart, MeshListener):
             make(None)
             if open_at is None
             else await found_at(
-                open_at,
-                make,
-                is_on_map=is_on_map,
-                has_guests=has_guests,
-                is_granite=preset is Preset.GRANITE,
+                open_at, make, is_on_map=is_on_map, has_guests=has_guests
             )
         )
         statement = decode_statement(founding)

@@ -36,8 +36,7 @@ from daemon.sync.store_and_forward.visits import Visits
 from fractality_client.messages import Message
 from transport.dialing.reasons import RelayFailure
 from transport.lifetime import RunningPart, run_with
-from transport.relay.failures import REFUSALS, RelayError
-from transport.relay.greeting import RefusalCause
+from transport.relay.failures import RelayError
 from transport.relay.relay_address import (
     RelayAddress,
     parse_relay_address,
@@ -53,10 +52,6 @@ _SHARING: Final = "transport.relay.sharing"
 _PAUSED: Final = Message("circle.reader_paused", "syncing is paused")
 _REFUSED: Final = Message(
     "circle.reader_refuses", "the relay does not accept some records"
-)
-_TOO_OLD: Final = Message(
-    "circle.reader_too_old",
-    "the relay is too old to hide posts or to show the question",
 )
 _LOST: Final = Message(
     "circle.reader_lost",
@@ -101,18 +96,14 @@ class OpenSharing(RunningPart):
         """The local sets' checksums at the start of the last sync, if it succeeded."""
         self._compared: dict[ItemKind, _Compared] = {}
         self._refused = 0
-        self._withheld = 0
-        """The number of moderation records not sent because the relay runs 0.5.0."""
         self._active_ms = -math.inf
         """When this device last created or uploaded records."""
-        self._are_visits_cheap = False
-        """Whether the relay reports checksums; otherwise each sync sends all ids."""
         self._check: asyncio.TimerHandle | None = None
 
     @property
     def has_everything(self) -> bool:
         """Whether the last sync showed that the relay has all current local records."""
-        return self._confirmed == self._sums() and not (self._refused or self._withheld)
+        return self._confirmed == self._sums() and not self._refused
 
     @property
     def cause(self) -> str | None:
@@ -120,8 +111,6 @@ class OpenSharing(RunningPart):
         if self._deps.is_paused() and not self.has_everything:
             return _PAUSED
         match self._visits.fault:
-            case None if self._withheld:
-                return _TOO_OLD
             case None:
                 return _REFUSED if self._refused else None
             case RelayError(failure=RelayFailure.WRONG_CODE):
@@ -153,8 +142,7 @@ class OpenSharing(RunningPart):
 
     def check_now(self) -> None:
         """Sync now, as the network, the pause state or the relay may have changed."""
-        if self._are_visits_cheap or not self.has_everything:
-            self._visits.hurry()
+        self._visits.hurry()
 
     @asynccontextmanager
     async def connected(self) -> "AsyncIterator[OpenRelay]":
@@ -194,8 +182,8 @@ class OpenSharing(RunningPart):
         except FractalityError:
             self._confirmed = ()
             raise
-        self._confirmed, self._are_visits_cheap = sums, bool(relay.sums)
-        quiet_ms = clocks.steady_ms() - self._active_ms if relay.sums else math.inf
+        self._confirmed = sums
+        quiet_ms = clocks.steady_ms() - self._active_ms
         return self._pace.rest(quiet_ms / 1000, clocks.dice)
 
     async def _open(self, relay: "OpenRelay") -> None:
@@ -213,12 +201,8 @@ class OpenSharing(RunningPart):
     async def _bring(self, relay: "OpenRelay", kind: ItemKind) -> int:
         """Upload the missing records of one kind; return how many the relay refuses."""
         records, known = self._records, self._compared.get(kind)
-        own, statements = records.sets.sum(kind), relay.sums.get(ItemKind.STATEMENT)
-        if kind is ItemKind.MODERATION:
-            self._withheld = 0 if relay.sums else own.count
-            if not relay.sums:
-                return 0
-        if relay.sums.get(kind) == own:
+        own, statements = records.sets.sum(kind), relay.sums[ItemKind.STATEMENT]
+        if relay.sums[kind] == own:
             return 0
         # The same difference means the same items, so comparing would show nothing new.
         if (
@@ -235,9 +219,8 @@ class OpenSharing(RunningPart):
         brought = await relay.bring(kind, records.sets.names(kind), load)
         if brought.sent > brought.refused:
             self._active_ms = self._deps.clocks.steady_ms()
-        if statements is not None:
-            difference = relay.sums[kind].difference(own)
-            self._compared[kind] = _Compared(statements, difference, brought.refused)
+        difference = relay.sums[kind].difference(own)
+        self._compared[kind] = _Compared(statements, difference, brought.refused)
         return brought.refused
 
 
@@ -247,7 +230,6 @@ async def found_at(
     *,
     is_on_map: bool = False,
     has_guests: bool = False,
-    is_granite: bool = False,
 ) -> tuple[bytes, CircleKeys]:
     """Found an open circle with `make`, register it at a relay, and return the founding
     statement and keys.
@@ -274,22 +256,9 @@ async def found_at(
             message = Message(
                 "circle.map_refused",
                 "The circle was not created: {reason}. Nothing was changed. Its relay"
-                " must run 0.4.0 or newer, with --open-circles. Ask its operator for a"
+                " must run with --open-circles. Ask its operator for a"
                 " map code, and add that to the address in place of the access code.",
                 reason=error.failure,
-            )
-        if has_guests and error.failure is REFUSALS[RefusalCause.UNKNOWN]:
-            message = Message(
-                "circle.guests_refused",
-                "The circle was not created: its relay is too old for guests. Nothing"
-                " was changed. Ask its operator to update it to 0.6.0 or newer.",
-            )
-        if is_granite and error.failure is REFUSALS[RefusalCause.UNKNOWN]:
-            message = Message(
-                "circle.preset_refused",
-                "The circle was not created, and nothing was changed. For languages"
-                " other than English, its relay must run 0.10.0 or newer, with"
-                " --open-circles.",
             )
         raise ConflictError(message) from None
     return made

@@ -165,8 +165,8 @@ async def _visiting(relay: MapRelay) -> "AsyncIterator[OpenRelay]":
         if error.failure in (RelayFailure.NO_RELAY, RelayFailure.MALFORMED):
             message = Message(
                 "map.not_served",
-                "The map did not answer: {reason}. Its relay must run 0.4.0 or newer,"
-                " with --open-circles.",
+                "The map did not answer: {reason}. Its relay must run with"
+                " --open-circles.",
                 reason=error.failure,
             )
         else:

@@ -21,7 +21,6 @@ from consensus.guests.access import (
 )
 from consensus.guests.report import GuestReport, GuestStances
 from consensus.guests.signed import STANCES, GuestVote
-from consensus.opinions.analysis import METHOD
 from consensus.records.moderation import (
     CODES_OF_A_RECORD,
     AcceptText,
@@ -133,12 +132,10 @@ class GuestRound:
                 await self._sharing.bring_all(relay)
             return self._waiting(await founder_visit.fetch_proposals(relay, ids))
 
-    async def report(self, method: int = METHOD) -> GuestReport:
-        """Fetch the relay's report on the votes of members and guests. `method` is the
-        version of the opinion analysis.
-        """
+    async def report(self) -> GuestReport:
+        """Fetch the relay's report on the votes of members and guests."""
         async with self._visiting() as relay:
-            encoded = await founder_visit.fetch_report(relay, method)
+            encoded = await founder_visit.fetch_report(relay)
             try:
                 return msgspec.json.decode(encoded, type=GuestReport)
             except (msgspec.DecodeError, UnicodeDecodeError):

@@ -6,7 +6,6 @@ Rule: only the last requested circle is cached, with the facets of a few nodes.
 import asyncio
 from typing import Final
 
-from consensus.opinions.analysis import METHOD
 from consensus.opinions.facets import Facet, facets_of, taken_ids
 from consensus.opinions.report import (
     CircleReport,
@@ -33,10 +32,10 @@ class Reporting:
         self._opinions: tuple[object, Opinions] | None = None
         self._facets: dict[object, tuple[Facet, ...]] = {}
 
-    async def opinions(self, circle: Circle, method: int = METHOD) -> Opinions:
-        """Analyse the votes on a circle's posts by version `method`; this is cached."""
+    async def opinions(self, circle: Circle) -> Opinions:
+        """Analyse the votes on a circle's posts; this is cached."""
         sets = circle.records.sets
-        state = (circle.id, method, *(sets.sum(kind) for kind in ItemKind))
+        state = (circle.id, *(sets.sum(kind) for kind in ItemKind))
         if self._opinions is not None and self._opinions[0] == state:
             return self._opinions[1]
         votes, tree = sets.votes, InviteTree(circle.invitations())
@@ -45,7 +44,7 @@ class Reporting:
         if self._texts[0] != told:
             self._texts = told, await circle.records.read_contributions(told_text)
         found = await asyncio.to_thread(
-            Opinions, self._texts[1], votes, tree, moderation, method=method
+            Opinions, self._texts[1], votes, tree, moderation
         )
         self._opinions = state, found
         return found
@@ -67,7 +66,7 @@ class Reporting:
             del self._facets[next(iter(self._facets))]
         return found
 
-    async def report(self, circle: Circle, method: int = METHOD) -> CircleReport:
+    async def report(self, circle: Circle) -> CircleReport:
         result = await circle.consensus.result()
         nodes = {node.key: node for node in result.nodes}
         topics = [*map(topic_of, result.nodes)]
@@ -75,7 +74,7 @@ class Reporting:
             each.key: await self.facets(circle, nodes[each.key])
             for each in listed_topics(topics)
         }
-        opinions = await self.opinions(circle, method)
+        opinions = await self.opinions(circle)
         return await asyncio.to_thread(opinions.report, topics, facets)
 
     async def round(self, circle: Circle, result: Result) -> list[bytes]:

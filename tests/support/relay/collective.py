@@ -9,7 +9,6 @@ from struct import pack, unpack
 
 from consensus.embedding.published_models import ENGLISH
 from relay.collective import node_tables
-from relay.collective.cell_tables import read_cell_page
 from relay.collective.collective_map import map_jobs
 from relay.database.connecting import PostgresConnection, connect
 from relay.open_circles.preparing import prepare
@@ -79,8 +78,13 @@ class World:
 
     async def cells(self) -> list[int]:
         """Return the present cells."""
-        page = await read_cell_page(self.connection, ENGLISH.tag, 0, 10_000)
-        return [cell for cell, _ in page]
+        return [*await self.centres()]
+
+    async def centres(self) -> dict[int, bytes]:
+        """Return the centres of the present cells, by ascending id."""
+        query = "SELECT cell_id, centre FROM cell WHERE model = $1 AND NOT is_split"
+        rows = await self.connection.fetch(query, ENGLISH.tag)
+        return dict(sorted(map(tuple, rows)))
 
     async def nodes(self) -> list[node_tables.CellNode]:
         """Return the nodes of all cells."""

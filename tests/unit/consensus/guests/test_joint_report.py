@@ -8,9 +8,11 @@ import pytest
 
 from consensus.guests.polis_export import ExportFacts, PolisTables
 from consensus.guests.report import GuestStances, JointOpinions
-from consensus.guests.sparse_sides import SparseVoteTable
+from consensus.opinions.analysis import VoteAnalysis
+from consensus.opinions.migrations.first_method import FirstJointAnalysis
+from consensus.opinions.migrations.sides import STEPS
+from consensus.opinions.migrations.sparse_sides import SparseVoteTable
 from consensus.opinions.report import Opinions, ToldText
-from consensus.opinions.sides import STEPS
 from consensus.opinions.stances import Stance, stances_of
 from consensus.records.moderation import GuestAccess, Moderation, SetGuestRound
 from tests.support.circles.contributions import author, tree_of
@@ -26,13 +28,19 @@ BY_CODES = SetGuestRound(GuestAccess.CODES, is_open=True, is_report_public=False
 
 
 def joint(
-    guests, members=(), *, with_code=(), texts=TEXTS, tree=FOUNDERS, method=2, **decided
+    guests,
+    members=(),
+    *,
+    with_code=(),
+    texts=TEXTS,
+    tree=FOUNDERS,
+    method=2,
+    **decided,
 ):
     moderation = Moderation(**decided)
     stances = GuestStances(stances_of(guests, IDS), {*map(author, with_code)})
-    return JointOpinions(
-        Opinions(texts, members, tree, moderation, method=method), stances
-    )
+    analysis = FirstJointAnalysis if method == 1 else VoteAnalysis
+    return JointOpinions(Opinions(texts, members, tree, moderation), stances, analysis)
 
 
 @pytest.mark.parametrize("seed", [*range(5), 12, 58, 100, 139])
@@ -52,7 +60,7 @@ def test_two_camps_are_found_in_any_order(seed):
 
 @pytest.mark.parametrize("method", GOLDEN)
 def test_the_hash_of_a_report_stays(method):
-    """Relay and `verify` may be of different versions."""
+    """`verify` checks published reports of each method."""
     report = joint(camps(IDS, (12, 18)), camps(IDS, (2, 3), 2), method=method).report(
         "mill"
     )

@@ -8,8 +8,9 @@ from random import Random
 
 import pytest
 
-from consensus.opinions import sides
-from consensus.opinions.sides import VoteTable, sides_of
+from consensus.opinions.analysis import VoteAnalysis
+from consensus.opinions.migrations import sides
+from consensus.opinions.migrations.sides import VoteTable, sides_of
 from consensus.opinions.stances import Stance
 from tests.support.circles.contributions import author, tree_of
 from tests.support.circles.opinions import FOUNDERS, camps, opinions_of, text_id, voted
@@ -17,9 +18,13 @@ from tests.support.circles.opinions import FOUNDERS, camps, opinions_of, text_id
 IDS = [text_id(each) for each in range(24)]
 
 
+def table_of(stances, tree):
+    return VoteTable(stances, VoteAnalysis(stances, tree.first_counted).voters)
+
+
 def found(votes, tree=FOUNDERS):
     """Return the sides of some votes."""
-    return sides_of(VoteTable(opinions_of(votes).stances, tree))
+    return sides_of(table_of(opinions_of(votes).stances, tree))
 
 
 @pytest.mark.parametrize("seed", [*range(5), 121])
@@ -40,7 +45,7 @@ def test_chance_has_no_sides():
     with_sides = 0
     for seed in range(300):
         votes = camps(IDS, (20, 20), seed, noise=0.5)
-        assert VoteTable(opinions_of(votes).stances, FOUNDERS).split() is not None
+        assert table_of(opinions_of(votes).stances, FOUNDERS).split() is not None
         with_sides += found(votes) is not None
 
     assert with_sides <= 300 // 20
@@ -77,7 +82,7 @@ def test_it_is_as_the_specification_says(seed, monkeypatch):
     """Written again without arrays, on votes so noisy that the shuffles decide."""
     monkeypatch.setattr(sides, "_COLUMNS_AT_ONCE", 5)
     stances = opinions_of(camps(IDS[:15], (11, 11), seed, noise=0.24)).stances
-    table = VoteTable(stances, FOUNDERS)
+    table = table_of(stances, FOUNDERS)
     cast = Counter(who for on_it in stances.values() for who in on_it)
     voters = sorted(who for who in cast if cast[who] >= 7)
     columns = [plain_column(stances[each], voters) for each in sorted(stances)]

@@ -15,21 +15,17 @@ from daemon.circles.publishing.asking_map import (
     what_it_reveals,
 )
 from daemon.embeddings.meaning import Embedding
-from relay.server import map_devices
 from relay.server.map_devices import MapForDevices
 from tests.support.relay.collective import world
 from tests.unit.relay.collective.test_collective_map import subjects
 from tests.unit.relay.server.test_open_web import relay_at
-from transport.relay.failures import RelayError
 from transport.relay.relay_address import parse_relay_address
-from transport.relay.sharing import visiting_open_relay
 from transport.relay.sharing_messages import (
     AskBranches,
-    AskCells,
     AskNodes,
+    AskRoot,
     BranchesHeld,
     BranchOnMap,
-    CellsHeld,
 )
 
 THOUGHT = Embedding(subjects(40, 9)["subject 07"], ENGLISH.tag)
@@ -53,7 +49,7 @@ async def test_the_relay_hears_only_cells(tmp_path: Path, dsn: str) -> None:
         with patch.object(MapForDevices, "answer", hearing):
             with pytest.raises(ConflictError, match="has grown"):
                 await nodes_near(relay, THOUGHT, 5, SEARCHED)
-            assert heard == [AskCells(ENGLISH.tag, as_tree=True)]
+            assert heard == [AskRoot(ENGLISH.tag)]
             found = await nodes_near(relay, THOUGHT, 5, cells)
 
     assert [(node.label, node.circles) for node, _ in found] == [("subject 07", 3)]
@@ -72,15 +68,14 @@ async def test_the_relay_hears_only_cells(tmp_path: Path, dsn: str) -> None:
         (bytes(32), ()),
         (None, ((1, b"\x7f"),)),
         (None, ((1, bytes(384)),)),
-        (None, ((1, b"\x7f" * 384),) * 400),
     ],
-    ids=["another relay", "short vector", "no direction", "pages without end"],
+    ids=["another relay", "short vector", "no direction"],
 )
 async def test_a_false_relay_is_told(tmp_path: Path, dsn: str, key, cells) -> None:
     """Whatever it sends ends in a message."""
 
     async def lying(*_):
-        return CellsHeld(cells)
+        return BranchesHeld((BranchOnMap(1, 1, cells),), 1)
 
     async with relay_at(tmp_path, dsn) as running:
         relay = MapRelay(parse_relay_address(f"127.0.0.1:{running.port}"), key)
@@ -105,7 +100,7 @@ async def test_a_false_tree_is_told(tmp_path: Path, dsn: str, below) -> None:
 
     async def lying(_, request):
         root = BranchOnMap(1, 2, ((5, THOUGHT.vector),))
-        return BranchesHeld((root,) if isinstance(request, AskCells) else below, 1)
+        return BranchesHeld((root,) if isinstance(request, AskRoot) else below, 1)
 
     async with relay_at(tmp_path, dsn) as running:
         relay = MapRelay(parse_relay_address(f"127.0.0.1:{running.port}"), None)
@@ -113,26 +108,3 @@ async def test_a_false_tree_is_told(tmp_path: Path, dsn: str, below) -> None:
             assert await count_cells(relay, ENGLISH.tag) > SEARCHED
             with pytest.raises(ConflictError, match="did not answer"):
                 await nodes_near(relay, THOUGHT, 5, None)
-
-
-async def test_the_flat_list_is_served_while_0_5_0_can_take_it(
-    tmp_path: Path, dsn: str, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    """It has the cells of all branches."""
-    async with world(dsn, max_home_voices=6, max_children=4) as there:
-        for circle in range(3):
-            await there.hold(f"circle {circle}", subjects(20, circle))
-        await there.settle()
-        cells = await there.cells()
-
-    async def listed(port: int) -> list[int]:
-        address = parse_relay_address(f"127.0.0.1:{port}")
-        async with visiting_open_relay(address) as visit:
-            return [*await visit.cells(ENGLISH.tag)]
-
-    async with relay_at(tmp_path, dsn) as running:
-        monkeypatch.setattr(map_devices, "MAX_LISTED_CELLS", len(cells) + 1)
-        assert await listed(running.port) == cells
-        monkeypatch.setattr(map_devices, "MAX_LISTED_CELLS", len(cells))
-        with pytest.raises(RelayError):
-            await listed(running.port)

@@ -14,7 +14,6 @@ from relay.collective.branch_tables import read_branches
 from relay.collective.branching import add_root
 from relay.collective.cell_tables import (
     add_cells,
-    read_cell_page,
     read_cells,
     work_keys,
 )
@@ -95,14 +94,14 @@ async def test_a_process_sees_the_splits_of_others(dsn: str) -> None:
     async with world(dsn, max_home_voices=6, max_children=4) as there:
         for count in (10, 40):
             await grow(there, count)
-            cells = await read_cell_page(there.connection, ENGLISH.tag, 0, 1000)
+            cells = await there.centres()
             for each in directories:
                 found = await each.nearest(there.connection, ENGLISH.tag, questions, 2)
-                assert found == CellCentres(dict(cells)).nearest(questions, 2)
+                assert found == CellCentres(cells).nearest(questions, 2)
 
 
 async def test_the_upgrade_merges_the_cells_of_one_idea(dsn: str) -> None:
-    """0.5.0 split such a cell again and again, and had no tree."""
+    """A flat list had such a cell split again and again."""
     middle, other = subjects(2, 100).values()
     pieces = [middle[:at] + bytes(8) + middle[at + 8 :] for at in range(0, 48, 8)]
     async with world(dsn) as there:

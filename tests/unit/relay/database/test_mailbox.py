@@ -343,7 +343,7 @@ async def test_an_earlier_release_does_not_run_beside(dsn: str) -> None:
         with pytest.raises(StoreInUseError, match="Another relay"):
             await lock(earlier)
     await lock(earlier)
-    with pytest.raises(StoreInUseError, match="earlier release"):
+    with pytest.raises(StoreInUseError, match="needs this database alone"):
         await Mailbox(dsn).__aenter__()
     await earlier.close()
 

@@ -32,7 +32,6 @@ from transport.circle_sync.sorted_names import SortedNames
 from transport.relay.failures import RelayError
 from transport.relay.relay_address import parse_relay_address
 from transport.relay.sharing_messages import (
-    NAME_BYTES,
     BringItems,
     CompareRanges,
     OpenCircleHere,
@@ -129,7 +128,7 @@ async def test_a_lost_circle_and_a_lost_withdrawal_come_back(
 async def test_a_lost_circle_without_a_receipt_says_so(
     tmp_path: Path, dsn: str, engine_dsn: str, asked: list
 ) -> None:
-    """A relay of 0.5.0 gave none. The device does not speak of an access code."""
+    """The device does not speak of an access code."""
     async with homes(tmp_path, "ada") as (ada,), new_database(engine_dsn) as empty:
         async with relay_at(tmp_path, dsn) as relay:
             circle = await opened(ada, relay, relay.code)
@@ -177,7 +176,7 @@ async def test_a_visit_costs_what_differs(
         assert CompareRanges in await visit(circle, asked)
 
         compared = [each for each in asked if isinstance(each[0], CompareRanges)]
-        assert len(msgspec.msgpack.encode(compared)) < 490 * NAME_BYTES * 2 / 3
+        assert len(msgspec.msgpack.encode(compared)) < 490 * 8 * 2 / 3
         assert sorted(asked[-1][0].contents) == sorted(unseen)
         assert await run_sql(dsn, VOTES) == 492
         assert circle.sharing.has_everything
@@ -285,8 +284,7 @@ async def test_requests_do_not_read_all_ids_again(
             await here.say(topic)
             for _ in range(3):
                 await here.circles.compare(here.id, kind, nothing)
-                assert await here.circles.lacking(here.id, kind, [bytes(8)]) == [0]
-            assert len(reads) == 2 * topic
+            assert len(reads) == topic
 
         before = await here.circles.sums(here.id)
         monkeypatch.setattr(open_circles, "MAX_WEIGHT", 0)

@@ -15,9 +15,7 @@ from transport.relay.sharing_messages import (
     AnchorsHeld,
     BringAnchor,
     BringItems,
-    CompareItems,
     CompareRanges,
-    ItemsLacking,
     OpenCircleHere,
     RangesCompared,
     SharingDone,
@@ -30,13 +28,10 @@ ROOT = Path(__file__).parents[4]
 GOLDEN = json.loads((ROOT / "tests" / "vectors" / "open_circle.json").read_text())
 REQUESTS = (
     OpenCircleHere(b"founding", "code"),
-    CompareItems(ItemKind.CONTRIBUTION, b"12345678"),
     BringItems(ItemKind.VOTE, (b"a vote",)),
     BringAnchor(b"an anchor"),
 )
 ANSWERS = (
-    ItemsLacking((0,)),
-    SharingDone(),
     SharingRefused(RefusalCause.WRONG_CODE),
     AnchorsHeld((b"an anchor",)),
 )
@@ -54,14 +49,12 @@ WITH_SUMS = (
 
 
 def test_the_golden_messages() -> None:
-    """They decode to what they say; `SharingDone` has more fields at its end now."""
+    """They decode to what they say, and encode to the same bytes."""
     encoded = [bytes.fromhex(each) for each in GOLDEN["messages"]]
 
-    for message, golden in zip((*REQUESTS, *ANSWERS), encoded, strict=True):
-        if not isinstance(message, SharingDone):
-            assert msgspec.msgpack.encode(message) == golden
-    assert tuple(map(read_sharing_request, encoded[:4])) == REQUESTS
-    assert tuple(map(read_sharing_answer, encoded[4:])) == ANSWERS
+    assert [*map(msgspec.msgpack.encode, (*REQUESTS, *ANSWERS))] == encoded
+    assert tuple(map(read_sharing_request, encoded[:3])) == REQUESTS
+    assert tuple(map(read_sharing_answer, encoded[3:])) == ANSWERS
 
 
 def test_the_golden_messages_with_sums() -> None:

@@ -34,7 +34,7 @@ async def test_whatever_fails_is_told(
 async def test_the_timer_outlasts_a_pause(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """With a relay of 0.5.0 that had everything, nothing else causes a visit."""
+    """Not every end of a pause causes a visit."""
     monkeypatch.setattr(open_sharing, "PACE", VisitPace(gather=0, rests=(0.01, 0.01)))
     pauses = [False, True, True]
     ada = Keeper(tmp_path / "ada", Circle.of("ada"), "ada")

@@ -1,4 +1,4 @@
-"""Finishes migration 0005: puts the cells of 0.5.0 into trees, and recomputes all.
+"""Finishes migration 0005: puts a flat list of cells into trees, and recomputes all.
 
 The map answers meanwhile, from the nodes that it had.
 """
@@ -16,12 +16,12 @@ from relay.database.connecting import PostgresConnection
 from relay.open_circles.work import WorkKind, ask_for
 
 _SAME_IDEA: Final = 9_000
-"""Cells with centres this similar are merged: 0.5.0 split up popular ideas."""
+"""Cells with centres this similar are merged: a flat list split up popular ideas."""
 _AT_ONCE: Final = 10_000
 
 
 async def upgrade(max_children: int, connection: PostgresConnection, _: bytes) -> None:
-    """Put the cells of 0.5.0 into trees, and queue all circles for recomputation."""
+    """Put all cells into trees, and queue all circles for recomputation."""
     for model in MAP_PRESETS:
         if await adopt_cells(connection, model):
             await branching.split_upwards(connection, root_of(model), max_children)
@@ -38,7 +38,7 @@ async def upgrade(max_children: int, connection: PostgresConnection, _: bytes) -
 
 
 async def adopt_cells(connection: PostgresConnection, model: bytes) -> bool:
-    """Begin a model's tree with the cells of 0.5.0; return False if there are none."""
+    """Begin a model's tree with its flat cells; return False if there are none."""
     if await branch_tables.read_editions(connection, [root_of(model)]):
         return True
     rows = await connection.fetch(

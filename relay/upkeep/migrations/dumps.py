@@ -1,4 +1,4 @@
-"""Converts a `pg_dump` backup, as advised up to 0.3.0, to the current format.
+"""Converts a backup that was made with `pg_dump` to the current format.
 
 `pg_restore` would bring back the tables of that time as plain ones, and cannot drop a
 schema that has newer tables. So only the rows are taken from it.

@@ -1,16 +1,16 @@
-"""The sides and lists of method 1, for the files and devices of 0.6.0 and earlier."""
+"""The sides and lists of method 1."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from fractions import Fraction
 from functools import cached_property
 from typing import Final
 
-from consensus.opinions.analysis import Counted, OpinionGroup, VoteAnalysis
+from consensus.opinions.analysis import OpinionGroup, VoteAnalysis
 from consensus.opinions.groups import VoterGroups
-from consensus.opinions.sides import AnyVoteTable, sides_of
-from consensus.opinions.stances import StanceCount, Stances
+from consensus.opinions.migrations.sides import AnyVoteTable, VoteTable, sides_of
+from consensus.opinions.migrations.sparse_sides import SparseVoteTable
+from consensus.opinions.stances import StanceCount
 from consensus.opinions.verdicts import TextVerdict, agreement
-from consensus.records.contribution import Author
 
 _MOST_LISTED: Final = 20
 _LEAST: Final = 2
@@ -24,20 +24,10 @@ class FirstAnalysis(VoteAnalysis):
 
     method = 1
 
-    def __init__(
-        self,
-        stances: Stances,
-        counted: Counted,
-        table: Callable[[list[Author]], AnyVoteTable],
-    ) -> None:
-        """`table` builds the vote table for a list of voters."""
-        super().__init__(stances, counted)
-        self._table = table
-
     @cached_property
     def groups(self) -> VoterGroups:
         """The two opinion groups, if the votes show any."""
-        return sides_of(self._table(self.voters)) or ()
+        return sides_of(self._table()) or ()
 
     def listed(self, verdict: TextVerdict) -> list[bytes]:
         """Return the ids of the top texts with this verdict."""
@@ -47,6 +37,9 @@ class FirstAnalysis(VoteAnalysis):
         """Return nothing: this method does not describe its sides."""
         return ()
 
+    def _table(self) -> AnyVoteTable:
+        return VoteTable(self._stances, self.voters)
+
     def _judge(self, id_: bytes) -> tuple[TextVerdict, Fraction]:
         counts = self.by_group(id_) or (self.total(id_),)
         common, divided = (_common, _gap) if self.groups else (_affirmed, _contested)
@@ -54,6 +47,13 @@ class FirstAnalysis(VoteAnalysis):
             return TextVerdict.COMMON, weight
         weight = divided(counts)
         return TextVerdict.DIVIDED if weight else TextVerdict.MIXED, weight
+
+
+class FirstJointAnalysis(FirstAnalysis):
+    """Method 1 for the votes of members and guests together."""
+
+    def _table(self) -> AnyVoteTable:
+        return SparseVoteTable(self._stances, self.voters)
 
 
 def _common(sides: Sequence[StanceCount]) -> Fraction:

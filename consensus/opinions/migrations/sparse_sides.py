@@ -1,6 +1,6 @@
 """Finds the two main sides among thousands of voters, in whole numbers.
 
-The method is that of `consensus.opinions.sides`, but the axis is one of texts, and no
+The method is that of `sides`, but the axis is one of texts, and no
 product of the table with itself is formed. So time and memory grow with the number of
 votes, not with the square of the voters.
 """
@@ -12,7 +12,7 @@ from typing import Final
 
 import numpy as np
 
-from consensus.opinions.sides import (
+from consensus.opinions.migrations.sides import (
     MARGIN,
     SCALE,
     SHUFFLES,
@@ -23,9 +23,9 @@ from consensus.opinions.sides import (
     centred_votes,
     cut_in_two,
     shuffled_votes,
-    votes_by_author,
 )
 from consensus.opinions.stances import Stance, Stances
+from consensus.opinions.voters import votes_by_author
 from consensus.records.contribution import Author
 from consensus.rule.exact import Numbers, divided
 

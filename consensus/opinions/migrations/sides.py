@@ -9,8 +9,7 @@ Rules of this file:
 """
 
 import hashlib
-from collections import Counter
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from fractions import Fraction
 from itertools import accumulate, chain
 from math import isqrt
@@ -19,15 +18,10 @@ from typing import Final, Protocol, TypeAlias
 import numpy as np
 
 from consensus.opinions.stances import Stance, Stances
+from consensus.opinions.voters import MIN_SIDE, MIN_VOTERS, votes_by_author
 from consensus.records.contribution import Author
 from consensus.rule.exact import Numbers, divided
-from consensus.rule.invitations import InviteTree
 
-MIN_VOTES: Final = 7
-"""The minimum number of votes for a member to be in an opinion group."""
-MIN_VOTERS: Final = 20
-"""With fewer counted voters, the plain tally is as informative as opinion groups."""
-MIN_SIDE: Final = 5
 SHUFFLES: Final = 19
 MARGIN: Final = Fraction(21, 20)
 """The factor by which the votes' main axis must be stronger than that of
@@ -62,9 +56,9 @@ class AnyVoteTable(Protocol):
 class VoteTable:
     """The counted voters' votes for and against, centred on the mean of each text."""
 
-    def __init__(self, stances: Stances, tree: InviteTree) -> None:
+    def __init__(self, stances: Stances, voters: Collection[Author]) -> None:
         cast = votes_by_author(stances)
-        self.voters: Final = sorted(tree.first_counted(active_voters(cast)))
+        self.voters: Final = sorted(voters)
         self._cast = [cast[each] for each in self.voters]
         centred = centred_votes(stances, self.voters, VALUES)
         self._columns, self._rows, self._values = centred
@@ -109,17 +103,6 @@ def sides_of(table: AnyVoteTable) -> Sides | None:
     if sides is None or len(sides[1]) < MIN_SIDE or not table.beats_chance():
         return None
     return sides
-
-
-def votes_by_author(stances: Stances) -> Counter[Author]:
-    """Return the number of votes of each voter, passes included."""
-    return Counter(author for on_it in stances.values() for author in on_it)
-
-
-def active_voters(cast: Counter[Author]) -> list[Author]:
-    """Return the voters with enough votes to be on a side, the most active first."""
-    active = [author for author, count in cast.items() if count >= MIN_VOTES]
-    return sorted(active, key=lambda author: (-cast[author], author))
 
 
 def centred_votes(

@@ -1,0 +1,4 @@
+"""Converts a collective map that is stored in an earlier form.
+
+Read first: `flat_cells`.
+"""
