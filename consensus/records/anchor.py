@@ -48,7 +48,7 @@ def basis_of(
     """Return the fingerprint of the sets on which a result depends.
 
     The statements matter, too: they say whose contributions count. So do the ids of
-    hidden texts, of which a device of 0.5.0 knows nothing.
+    hidden texts.
     """
     both = statements.fingerprint + contributions.fingerprint
     return hashlib.sha256(both + b"".join(sorted(hidden))).digest()

@@ -1,7 +1,7 @@
 """Encodes, checks and signs whole notes: the full Markdown text behind an excerpt.
 
 Specification: docs/protocol/whole-note.md. Rule: a whole note names its excerpt by id
-and sequence. So each newer excerpt withdraws it, also one from a device of 0.8.0.
+and sequence. So each newer excerpt withdraws it.
 """
 
 import hashlib

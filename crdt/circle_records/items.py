@@ -24,13 +24,13 @@ class ItemKind(IntEnum):
     CONTRIBUTION = 2
     VOTE = 3
     MODERATION = 4
-    """A decision of a founder. Devices and relays of 0.5.0 do not know this set."""
+    """A decision of a founder."""
     EXCERPT = 5
-    """The text, parent and links of a post. Devices of 0.7.0 do not know this set."""
+    """The text, parent and links of a post."""
     WHOLE_NOTE = 6
-    """The full text behind an excerpt. Devices of 0.8.0 do not know this set."""
+    """The full text behind an excerpt."""
     REPLY = 7
-    """A member's answer to a post. Devices of 0.9.0 do not know this set."""
+    """A member's answer to a post."""
 
 
 class KindRules(msgspec.Struct, frozen=True, kw_only=True):

@@ -8,7 +8,6 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import Final
 
-from crdt.errors import ConflictError
 from daemon.cli.text import many, safe_line
 from daemon.client import Document
 
@@ -87,9 +86,6 @@ def hidden_lines(report: Document) -> Iterator[str]:
 
 def result_lines(report: Document) -> Iterator[str]:
     """Yield a report's opinion groups, posts by verdict and vote table as Markdown."""
-    if "texts" not in report:
-        message = "The running daemon is an older version. Restart it for this report."
-        raise ConflictError(message)
     groups, texts = report["groups"], report["texts"]
     yield f"{_CONFIDENCE}\n"
     yield from _group_lines(report) if groups else [TALLIES[report["basis"]]]

@@ -125,8 +125,8 @@ def paragraph(text: str) -> str:
 
 
 def print_question(circle: Document, *, err: bool = False) -> None:
-    """Print a circle's question, if it has one. A daemon of 0.5.0 sends none."""
-    question, description = circle.get("question"), circle.get("description")
+    """Print a circle's question, if it has one."""
+    question, description = circle["question"], circle["description"]
     if question:
         click.secho(paragraph(question), bold=True, err=err)
     if description:

@@ -10,7 +10,7 @@ def votes_note(node_type: str, metadata: Mapping[str, object]) -> str | None:
     """Return the caveat to show with a node's `affirm` and `dissent` counts, if any."""
     if "affirm" not in metadata:
         return None
-    # Before 0.6.0, nodes were kept without their holders.
+    # A node that was kept without its holders has sums over different texts.
     if node_type == "collective" and "holders" not in metadata:
         return (
             "affirm and dissent are not votes on this text: they add up votes on"

@@ -64,31 +64,6 @@ def test_a_folder_is_posted_updated_and_withdrawn(browser, circle):
         post_without_a_linked_note(page, circle)
 
 
-def test_an_older_daemon_gets_only_fields_that_it_knows(browser, circle):
-    """A phone can have a newer app than its computer, which counts no new posts."""
-    answer = circle.members[0].api.get("/v1/circles")
-    del answer["items"][0]["new_posts"]
-    with signed_in(browser, circle.members[0].api) as page:
-        page.route("**/v1/circles", lambda each: each.fulfill(json=answer))
-        page.route("**/preview", as_older_preview)
-        open_address(page, f"{address(circle)}/tag/memory")
-        with page.expect_request("**/preview") as preview:
-            click(page.get_by_role("main"), "Post to a circle…")
-        expect(page.get_by_role("radio")).to_have_count(2)
-        row(page, "Segments").locator("input").check()
-        with page.expect_request("**/note-posts") as post:
-            click(page, "Publish 1 post")
-
-        assert set(post.value.post_data_json) == {"items", "with_excerpts"}
-        assert "whole" not in preview.value.post_data + post.value.post_data
-
-
-def as_older_preview(route):
-    answer = route.fetch().json()
-    del answer["declined"]
-    route.fulfill(json=answer)
-
-
 def post_the_folder(page, circle):
     page.evaluate(
         "window.actions = 0; for (const type of ['pointerdown', 'keydown'])"

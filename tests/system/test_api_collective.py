@@ -1,13 +1,9 @@
 """A kept collective node has only votes that were given on the text beside them."""
 
-from daemon.api.circles.collective import found_on_map
-from daemon.circles.publishing.asking_map import MapRelay
 from daemon.programs.graph_client import GraphClient
 from daemon.programs.mcp_server import GraphTools
 from tests.support.daemons.command_line import CommandLine
 from tests.support.daemons.daemons import Api, Daemon
-from transport.relay.relay_address import parse_relay_address
-from transport.relay.sharing_messages import NodeOnMap
 
 FOR, AGAINST = "Sell the mill", "Do not sell the mill"
 HOLDERS = [
@@ -37,15 +33,10 @@ def test_the_votes_stay_with_the_kept_label(api: Api) -> None:
         assert (kept["label"], votes) == (FOR, [4, 1, HOLDERS])
 
 
-def test_sums_of_an_older_relay_are_neither_shown_nor_kept(api: Api) -> None:
-    """It sends no holders, and neither does a program that was written for it."""
-    relay = MapRelay(parse_relay_address("relay.example.org:7375"), None)
-    sent = NodeOnMap(bytes(16), FOR, b"\x7f", 9000, 3, 9, 7, 1)
-
-    found = found_on_map(relay, sent, 8000)
+def test_votes_without_holders_are_not_kept(api: Api) -> None:
+    """They may be sums over different texts."""
     kept = keep(api, "b", FOR, 7)["metadata"]
 
-    assert (found.affirm, found.dissent, found.holders) == (0, 0, ())
     assert (kept["people"], kept.keys() & {"affirm", "dissent"}) == (9, set())
 
 

@@ -26,7 +26,7 @@ class RecordArrival(msgspec.Struct, frozen=True):
     """The local state of a post or a reply."""
 
     time_ms: int | None = None
-    """When it or its last update arrived; None if 0.8.0 or an older version got it."""
+    """When it or its last update arrived; None if that was not recorded."""
     is_unseen: bool = False
     is_updated: bool = False
     """Whether this device has had the post with another title or text."""

@@ -98,8 +98,7 @@ class FoundOnMap(Request, frozen=True):
     holders: Annotated[
         tuple[HolderOfNode, ...], msgspec.Meta(max_length=MAX_HOLDERS)
     ] = ()
-    """Its circles with most people. Empty if the relay is older than 0.6.0; then the
-    votes are not known."""
+    """Its circles with most people."""
 
 
 class FoundOnMapList(msgspec.Struct, frozen=True):
@@ -181,10 +180,7 @@ async def keep_found(call: Call, body: FoundOnMap) -> web.Response:
 
 
 def found_on_map(relay: MapRelay, node: NodeOnMap, near: int) -> FoundOnMap:
-    """Return the API form of a collective node; `near` is in basis points.
-
-    Votes are 0 if the relay sends no holders, as it has then summed different texts.
-    """
+    """Return the API form of a collective node; `near` is in basis points."""
     return FoundOnMap(
         id=node.id.hex(),
         relay=str(relay.address),
@@ -193,8 +189,8 @@ def found_on_map(relay: MapRelay, node: NodeOnMap, near: int) -> FoundOnMap:
         score=node.score / _ONE,
         circles=node.circles,
         people=node.people,
-        affirm=node.affirm if node.holders else 0,
-        dissent=node.dissent if node.holders else 0,
+        affirm=node.affirm,
+        dissent=node.dissent,
         holders=tuple(HolderOfNode(**msgspec.structs.asdict(n)) for n in node.holders),
     )
 
@@ -207,7 +203,7 @@ def _votes_to_keep(found: FoundOnMap, label: str) -> dict[str, object]:
         msgspec.structs.replace(n, name=kept_label(n.name), label=kept_label(n.label))
         for n in found.holders
     ]
-    label = without_commands(label)  # 0.8.0 stored the label unchanged
+    label = without_commands(label)  # a saved label may lack the word joiners
     on_label: list[FoundOnMap | HolderOfNode] = (
         [found]
         if label == kept_label(found.label)

@@ -161,8 +161,8 @@ class PlacedTopicDocument(TopicSummary, frozen=True):
 
     parent: str | None
     reason: Literal["parent", "link", "suggested"] | None
-    """Whether authors chose the parent topic, or only link to it. Only 0.8.0 returned
-    `suggested`.
+    """Whether authors chose the parent topic, or only link to it. `suggested` is not
+    returned.
     """
     agreeing: int
     """How many people gave that parent or link."""

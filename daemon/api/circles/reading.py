@@ -115,7 +115,7 @@ async def whole_post_of(call: Call) -> shapes.WholePostDocument:
         **fields,
         text=text,
         links=_links(circle, author, text or ""),
-        author_gets_replies=circle.records.replies.reach(author),
+        author_gets_replies=True,
     )
 
 

@@ -57,7 +57,7 @@ class WholePostDocument(CirclePost, frozen=True, kw_only=True):
     """For each `post:REFERENCE` in the text, the id of that post of the same author.
     References to withdrawn or hidden posts are left out."""
     author_gets_replies: bool
-    """False if the author's devices may all be too old to show a reply."""
+    """Always true."""
 
 
 class SeenPostsContent(Request, frozen=True):

@@ -79,7 +79,7 @@ class ReplyDocument(msgspec.Struct, frozen=True, kw_only=True):
     before_update: bool
     """Whether the post was updated after this was written."""
     author_gets_replies: bool
-    """False if the devices of the post's author may all be too old to show it."""
+    """Always true."""
 
 
 class ReplyList(msgspec.Struct, frozen=True):
@@ -221,7 +221,7 @@ async def _documents(
             hidden=replies.is_hidden(each),
             before_update=sequences_of(records.sets, post)
             > (each.header.post_sequence, each.header.excerpt_sequence),
-            author_gets_replies=replies.reach(post.author),
+            author_gets_replies=True,
         )
         for each, post in pairs
         if each.key in texts and post.name.id in titles

@@ -17,7 +17,7 @@ class CircleContent(Confidential, Request, frozen=True):
     name: str
     preset: PresetName | None = None
     """`strict` and `broad` are for English; `broad` accepts looser topics. `granite` is
-    for other languages, and `multilingual` for these with members on 0.9.0. By default
+    for other languages, as is `multilingual` with a weaker model. By default
     `strict` or `granite`, by the person's notes. It cannot be changed later."""
     alias: str | None = None
     """This person's name in the circle; by default it is made from the pseudonym."""

@@ -29,7 +29,7 @@ from crdt.graph.records import Node
 from crdt.ids import CircleId, NodeKey
 from crdt.read_model.graph_reader import GraphReader
 from daemon.circles.publishing.placement import PlacedNode
-from daemon.formats.escaping import WORD_JOINER, without_commands
+from daemon.formats.escaping import without_commands
 
 NODE_TYPE: Final = "consensus"
 EDGE_TYPE: Final = "resonates"
@@ -141,8 +141,6 @@ def update_command(
         return _patch(node, None, {_STATUS: FADED})
     consensus = present[key]
     label, former = kept_label(consensus.label), node.metadata.get(_LABEL)
-    if former == label.replace(WORD_JOINER, ""):
-        label = former  # a device with 0.8.0 would change it back, without end
     is_label_ours = node.label == former
     return _patch(node, label if is_label_ours else None, _metadata(consensus, label))
 

@@ -52,7 +52,7 @@ def new_notes(own: OwnPosts) -> dict[NodeKey, PostExtent]:
 
 def left_out(own: OwnPosts, keys: Sequence[NodeKey] | None = None) -> set[NodeKey]:
     """Return the unposted notes that were offered with a posted folder: those among
-    `keys`, or else all. Up to 0.9.0, that was the only record of an unticked note.
+    `keys`, or else all. An unticked note may have no other record.
     """
     folders = dict(_posted_folders(own, keys or ()))
     offered = {each for folder in folders.values() for each in folder.offered}

@@ -7,7 +7,7 @@ Rules of this file:
 2. A comment in the note lists all posts ever inserted, so one that the person deleted
    does not come back, unless its author updates it.
 3. A second comment has a hash of each quote. An updated post replaces its quote only if
-   that is unchanged; else it is added with a remark. 0.9.0 reads the first one alone.
+   that is unchanged; else it is added with a remark. A note may lack this comment.
 """
 
 import re
@@ -49,7 +49,7 @@ class PostIdentity(msgspec.Struct, frozen=True):
     """Short hashes by which a saved note knows a post."""
 
     mark: str
-    """The `post_mark`, which is all that 0.9.0 recorded."""
+    """The `post_mark`, which is all that a note without hashes of quotes has."""
     key: str
     version: str
     former_ids: Sequence[str] = ()

@@ -73,7 +73,7 @@ class PostArrivals:
         return self._arrivals.get(post, _UNKNOWN)
 
     def time_ms(self, post: bytes) -> int | None:
-        """Return when a post arrived; None if 0.8.0 or an older version stored it."""
+        """Return when a post arrived; None if that was not recorded."""
         return self.of(post).time_ms
 
     def version(self, post: bytes) -> bytes:
@@ -147,7 +147,7 @@ class PostArrivals:
             after = replace(before, whole_hash=words[:_HASH_BYTES])
             had_text = before.whole_hash is not None
         # The texts of a new post follow its title, and leave it at its place.
-        # So do the whole notes that 0.8.0 could not store.
+        # So do the first texts of a post whose arrival was not recorded.
         is_awaited = before.is_unseen or before.time_ms is None
         if after == before or (is_awaited and not had_text):
             return after

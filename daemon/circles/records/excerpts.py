@@ -182,7 +182,7 @@ class StoredTexts:
         for entry, post in rows:
             if entry.name.id in held or (entry.author == me and me not in sets.members):
                 continue
-            # 0.7.0 can have used this store, and replaced a post without its excerpt.
+            # The store may still have the excerpt of a post that was replaced.
             stands = post in posts
             if stands and post not in hidden:
                 back.append(entry)

@@ -92,10 +92,6 @@ class StoredReplies:
     def is_hidden(self, reply: IndexedReply) -> bool:
         return reply.key in self._sets.moderation.hidden
 
-    def reach(self, member: AuthorKey) -> bool:
-        """Whether a device of a member is known to exchange replies."""
-        return member == self._reader or bool(self._held.entries_of(member))
-
     async def texts(self, replies: Iterable[IndexedReply]) -> dict[bytes, str]:
         """Read the texts of replies by their keys; skip those that were replaced."""
         circle, places = self._circle, [each.place for each in replies]

@@ -70,14 +70,9 @@ class OwnReplies(msgspec.Struct, frozen=True):
 
     def due(self) -> list[ReplyRecord]:
         """Return the withdrawals of replies whose posts are gone, since they may quote
-        these. An author of posts who has no record yet gets an empty one, by which
-        members know that replies reach them.
+        these.
         """
-        me, maps = self.identity.author_key, self.sets.maps
-        if maps[ItemKind.CONTRIBUTION].entries_of(me) and not maps[
-            ItemKind.REPLY
-        ].entries_of(me):
-            return [replace(self._empty(bytes(SLOT_BYTES)), sequence=0)]
+        me = self.identity.author_key
         own = (each.header for each in self.replies.of_author(me))
         return [self._empty(each.slot) for each in own if self._is_orphaned(each)]
 

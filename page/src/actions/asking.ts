@@ -1,7 +1,6 @@
 // Opens the dialogs about posts from any screen: the preview, and the question before a deletion.
 
 import { type Answer, ask } from "../api/client.ts";
-import { isOfOlderDaemon } from "../api/older_daemon.ts";
 import type { NotePreviewContent } from "../api/schema.ts";
 import type { SpaceId } from "../api/space.ts";
 import { arranging } from "./arranging.ts";
@@ -31,7 +30,7 @@ export async function findPosts(
   folders: string[] = [],
 ): Promise<PostsByCircle> {
   const circles = space === null ? (await ask("GET /v1/circles", {})).items : [];
-  if (circles.length === 0 || circles.some(isOfOlderDaemon)) {
+  if (circles.length === 0) {
     return [];
   }
   const body = { keys: keys.slice(0, MOST_KEYS), folders };

@@ -1,5 +1,5 @@
 // Escapes direction controls in what other people have published, as the command line and
-// the relay do (consensus/records/published_text.py). Older releases let them through.
+// the relay do (consensus/records/published_text.py). Signed records can have them.
 
 const DIRECTION_CONTROLS = /[\u202a-\u202e\u2066-\u2069]/g;
 const PUBLISHED_FIELDS = new Set([

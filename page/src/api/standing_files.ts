@@ -1,4 +1,4 @@
-// Which attachments a device lacks. A phone may talk to a computer that is too old to count them.
+// Which attachments a device lacks.
 
 import type { AttachmentCounts, SpaceStatus } from "./schema.ts";
 

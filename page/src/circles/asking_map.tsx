@@ -69,7 +69,7 @@ function Result({ of: key, node }: { of: string; node: FoundOnMap }) {
     <li class="entry">
       <div class="thought-echo">
         <q dir="auto">{node.label}</q>
-        <small>{holders.length > 0 ? words.onThisText(words.votes(node.affirm, node.dissent)) : words.votesUnknown}</small>
+        <small>{words.onThisText(words.votes(node.affirm, node.dissent))}</small>
         <small>{words.figures(node.circles, node.people)}</small>
       </div>
       <Button name={words.keepThis(node.label)} onClick={keep}>

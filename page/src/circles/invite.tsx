@@ -26,7 +26,6 @@ export function Invite({ circle }: { circle: CircleDocument }) {
     <section>
       <h2 class="kind">{texts.circles.invite}</h2>
       <p class="faint">{texts.circles.inviteMeans}</p>
-      {circle.preset === "granite" && <p class="faint">{texts.circles.needsNewVersion}</p>}
       {admin && <p class="soft">{texts.circles.adminMeans}</p>}
       {invite === null ? (
         <div class="circle-invite-ways">

@@ -9,7 +9,7 @@ export function votesCounted({ type, metadata }: Kept): "differentTexts" | "whol
   if (!("affirm" in metadata)) {
     return null;
   }
-  // Before 0.6.0, nodes were kept without their holders.
+  // A node that was kept without its holders has sums over different texts.
   if (type === "collective" && !("holders" in metadata)) {
     return "differentTexts";
   }

@@ -138,7 +138,7 @@ export class Guest {
     this.sending.request();
   }
 
-  /** Queues the code again. The page of 0.6.0 did not keep it. */
+  /** Queues the code again, if the storage has it and not just a flag. */
   private readmit(): void {
     const code = this.storage.get("admitted");
     this.storage.set("admitted", null);

@@ -20,10 +20,7 @@ interface ResultsProps {
 }
 
 export function Results({ report, own, words }: ResultsProps) {
-  const { basis, groups = [], texts } = report;
-  if (texts === undefined) {
-    return <p>{words.outdated}</p>; // a phone's app can be newer than its computer's
-  }
+  const { basis, groups = [], texts = [] } = report;
   const meanings = basis === "sides" ? words.withGroups : words.withoutGroups;
   const having = (verdict: TextVerdict) => texts.filter((each) => each.verdict === verdict);
   const unlisted = report.turnout.texts - texts.length;
@@ -54,7 +51,7 @@ export function Results({ report, own, words }: ResultsProps) {
       <Table rows={texts} words={words} />
       {unlisted > 0 && <p class="faint">{words.unlisted(unlisted)}</p>}
       <p class="faint opinion-hash">
-        {words.method(report.method ?? 1)} {words.hash} <code>{report.hash}</code>
+        {words.method(report.method ?? 2)} {words.hash} <code>{report.hash}</code>
       </p>
     </>
   );

@@ -3,7 +3,6 @@
 import { useEffect, useState } from "preact/hooks";
 import type { Extent, PostRequest } from "../actions/asking.ts";
 import { ask } from "../api/client.ts";
-import { hasReplies, isOfOlderDaemon, requestFor } from "../api/older_daemon.ts";
 import type { CircleDocument, NotePreview, NotePreviewItem } from "../api/schema.ts";
 import { useAnswer, useLast } from "../api/use_answer.ts";
 import { Dialog } from "../shell/dialogs.tsx";
@@ -95,7 +94,6 @@ function Preview({ request, circle, onClose }: PreviewProps) {
   const hasExcerpts = extent !== "title";
   const [choices, setChoices] = useState<Choices>({ ticks: NO_TICKS, edits: new Map() });
   const [names, setNames] = useState<NameChoice>({ send: null, names: {} });
-  const offersNames = hasExcerpts && hasReplies(circle);
 
   // An excerpt names only ticked notes, so each tick may change the others.
   const settled = useSettled(choices.ticks);
@@ -107,11 +105,11 @@ function Preview({ request, circle, onClose }: PreviewProps) {
     whole: !isUpdate && extent === "whole",
     ticked: rowsWith(ticks, true),
     unticked: rowsWith(ticks, false),
-    ...(offersNames && { link_names: names }),
+    ...(hasExcerpts && { link_names: names }),
   };
   const { value, problem, refresh } = useAnswer("POST /v1/circles/{id}/note-posts/preview", {
     path,
-    body: requestFor(circle, body),
+    body,
   });
   const last = useLast(value && { preview: value, headings });
   const preview = last?.headings === headings ? last.preview : null;
@@ -130,15 +128,14 @@ function Preview({ request, circle, onClose }: PreviewProps) {
       items: ticked.map((row) => itemOf(row, choices, extent)),
       with_excerpts: hasExcerpts,
       with_whole_notes: extent === "whole",
-      ...(!isOfOlderDaemon(circle) && { folders }),
+      folders,
       declined: declined.map(({ key }) => key),
-      // A phone's computer may still run 0.9.0, which would refuse this field.
-      ...(preview?.declined !== undefined && { unticked: rowsWith(choices.ticks, false) }),
-      ...(offersNames && preview && { link_names: choiceOf(preview) }),
+      unticked: rowsWith(choices.ticks, false),
+      ...(hasExcerpts && preview && { link_names: choiceOf(preview) }),
     };
     const done = await ask("POST /v1/circles/{id}/note-posts", {
       path,
-      body: requestFor(circle, sent),
+      body: sent,
     });
     onClose();
     tell(onlyDeclines ? words.declined : words.sent(done.added, done.updated, circle.name), {
@@ -155,7 +152,7 @@ function Preview({ request, circle, onClose }: PreviewProps) {
       {!isUpdate && (
         <div class="posting-options">
           <div role="radiogroup" aria-label={words.extent}>
-            {EXTENTS.filter((each) => each !== "whole" || !isOfOlderDaemon(circle)).map((each) => (
+            {EXTENTS.map((each) => (
               <Option
                 key={each}
                 group="extent"
@@ -191,7 +188,7 @@ function Preview({ request, circle, onClose }: PreviewProps) {
       {preview?.items.length === 0 && (
         <p>{isUpdate ? words.noChanges : headings ? words.noHeadings : words.noNotes}</p>
       )}
-      {preview && offersNames && <LinkNames preview={preview} choice={names} onChange={setNames} />}
+      {preview && hasExcerpts && <LinkNames preview={preview} choice={names} onChange={setNames} />}
       {preview && (
         <Rows
           rows={preview.items}

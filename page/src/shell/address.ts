@@ -22,7 +22,7 @@ const PLAIN = new Set(["alive", "settings", "post", BY_HASH]);
 /** Other screens that show one thought. Their names follow its hash. */
 const VIEWS = new Set(["mind-map", "neighbourhood"]);
 
-/** Where the addresses of earlier releases lead. */
+/** Where former addresses lead, which bookmarks may have. */
 const MOVED = new Map<string, Place>([
   ["land", ["graph"]],
   ["devices", ["settings", "devices"]],

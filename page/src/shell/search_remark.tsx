@@ -5,7 +5,7 @@ import type { SearchList } from "../api/schema.ts";
 import { loadMessages, messageOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
 
-/** An older daemon sends no remark. */
+/** A phone's own search has no remark. */
 export interface Remarked extends Partial<Pick<SearchList, "remark" | "messages">> {
   /** Set by a phone that searches without a connection. */
   ignoresOperators?: boolean;

@@ -78,7 +78,7 @@ def circle() -> None:
     "--preset",
     type=click.Choice(["strict", "broad", "multilingual", "granite"]),
     help="Similarity thresholds and model: strict or broad for English, granite for"
-    " other languages, multilingual for these with members on 0.9.0. Cannot be"
+    " other languages, multilingual for these with a weaker model. Cannot be"
     " changed later.  [default: by the language of your notes]",
 )
 @click.option("--as", "alias", metavar="ALIAS", help="Your name in this circle.")
@@ -123,17 +123,17 @@ def found(
     """
     if open_at == "-":
         open_at = sys.stdin.readline(_MAX_TICKET).strip()
-    content = {"name": name, "alias": alias, "open_at": open_at}
-    newer = {
+    content = {
+        "name": name,
+        "alias": alias,
+        "open_at": open_at,
         "preset": preset,
         "on_map": on_map,
         "guests": guests,
-        "question": question,
-        "description": description,
+        "question": question or "",
+        "description": description or "",
     }
-    # An older daemon does not know these fields.
-    given = {name: value for name, value in newer.items() if value}
-    answer = session.client().call("POST", "/v1/circles", {**content, **given})
+    answer = session.client().call("POST", "/v1/circles", content)
     if session.as_json:
         print_json(answer)
         return
@@ -195,10 +195,8 @@ def invite(
         f"This invitation lets {people} join {safe_line(chosen['name'])} until {until}"
         " UTC. Anybody who has it can join, so send it over a private channel."
     )
-    if not answer.get("anywhere", True):
+    if not answer["anywhere"]:
         hint("It works only in this network. For others: fractality internet on")
-    if chosen["preset"] == "granite":
-        hint("To join this circle, a device needs Fractality 0.10.0 or later.")
     click.echo(safe_line(answer["ticket"]))
     # Other people run this command, so it must not name this home.
     click.secho(
@@ -293,10 +291,10 @@ def list_circles(session: Session) -> None:
     if session.as_json:
         print_json(answer)
         return
-    for each in answer.get("waiting", ()):
+    for each in answer["waiting"]:
         click.echo(_waiting(each))
     if not items(answer):
-        if not answer.get("waiting"):
+        if not answer["waiting"]:
             text = (
                 "You are not in a circle. To create one: fractality circle found NAME"
             )

@@ -57,7 +57,7 @@ def hide(session: Session, *, id_: str, circle: str | None) -> None:
 
     Only a founder can. The post leaves the topics, lists, rounds and the report, which
     says how many are hidden. Its author stays a member, and sees that it is hidden. It
-    is not deleted, and devices with Fractality 0.5.0 still show it.
+    is not deleted.
     """
     _set_hidden(session, circle, id_, is_hidden=True)
 

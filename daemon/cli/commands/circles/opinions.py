@@ -101,7 +101,7 @@ def _print_posts(client: Client, circle: Document, posts: list[Document]) -> Non
     guests: dict[str, str] = {}
     if circle.get("has_guests"):
         with suppress(ProblemError):  # the report is private, or its relay is away
-            rows = client.get(circle_path(circle, "guests/report")).get("texts", ())
+            rows = client.get(circle_path(circle, "guests/report"))["texts"]
             guests = {each["id"]: short_votes(each["guests"]) for each in rows}
         said = "'guests' has theirs in that order" if guests else "guests' are left out"
         hint(f"For, against and pass are members' votes; {said}.")

@@ -120,8 +120,6 @@ def reply(
         print_json(answer)
     else:
         click.echo(f"Sent the reply {answer['key'][:SHORT_ID]}.")
-    if not answer["author_gets_replies"]:
-        hint("The post's author may not get it before they upgrade Fractality.")
 
 
 @click.command("change-reply", short_help="Edit, withdraw or hide a reply.")

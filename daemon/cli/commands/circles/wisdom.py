@@ -116,11 +116,8 @@ def _print(answer: Document) -> None:
 
 
 def _details(node: Document) -> Iterator[str]:
-    holders = node.get("holders", ())
-    if holders:
-        yield f"On this post: {_votes(node)}."
-    else:
-        yield "Votes on this post are not known: the relay is older than 0.6.0."
+    holders = node["holders"]
+    yield f"On this post: {_votes(node)}."
     yield (
         f"Similar posts by {node['people']:,} people in {node['circles']:,} circles;"
         f" {node['resonance']:.2f} near your note."
@@ -128,7 +125,7 @@ def _details(node: Document) -> Iterator[str]:
     for each in holders:
         name, text = safe_line(each["name"]), safe_line(each["label"])
         yield f"  {_votes(each)} in {name}: {text}"
-    if 0 < len(holders) < node["circles"]:
+    if len(holders) < node["circles"]:
         yield f"  and {node['circles'] - len(holders):,} more"
 
 

@@ -1,7 +1,6 @@
 // What the person's circles have for the open note: replies, matches, or updates of saved posts.
 
 import type { DaemonEvent } from "../../api/event_stream.ts";
-import { hasReplies } from "../../api/older_daemon.ts";
 import type { CircleDocument, NodeDocument } from "../../api/schema.ts";
 import { useAnswer } from "../../api/use_answer.ts";
 import { FoldButton } from "../../shell/fold.tsx";
@@ -22,7 +21,7 @@ interface NoteMatchesProps {
 export function NoteMatches({ node, circles }: NoteMatchesProps) {
   return (
     <>
-      {circles.filter(hasReplies).map((circle) => (
+      {circles.map((circle) => (
         <NoteReplies key={circle.id} of={node.key} circle={circle} />
       ))}
       <MatchingPosts node={node} circles={circles} />

@@ -2,7 +2,6 @@
 
 import { useState } from "preact/hooks";
 import { type Answer, ask } from "../../api/client.ts";
-import { hasReplies, isOfOlderDaemon } from "../../api/older_daemon.ts";
 import type { CircleDocument } from "../../api/schema.ts";
 import { useLast, useReading } from "../../api/use_answer.ts";
 import { changesCircles } from "../../opinions/changes.ts";
@@ -29,9 +28,6 @@ interface AllPostsProps {
 }
 
 export function AllPosts({ circle, view: named }: AllPostsProps) {
-  if (isOfOlderDaemon(circle)) {
-    return <Everything circle={circle} />;
-  }
   const view = named ?? (circle.question || circle.has_guests ? VOTES : TEXTS);
   return view === VOTES ? (
     <>
@@ -99,7 +95,7 @@ function PostList({ circle, author }: { circle: CircleDocument; author: string |
         {list && Boolean(circle.new_posts) && author === null && q === "" && (
           <MarkAllAsSeen circle={id} list={list} />
         )}
-        {member && hasReplies(circle) && (
+        {member && (
           <Button onClick={() => saveAll(member.author)}>{words.saveAll(member.posts)}</Button>
         )}
         <a href={addressTo("circles", id, "all", VOTES)}>

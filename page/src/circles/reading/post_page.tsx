@@ -2,7 +2,6 @@
 
 import { useEffect } from "preact/hooks";
 import { ask, Problem } from "../../api/client.ts";
-import { hasReplies } from "../../api/older_daemon.ts";
 import { shownText } from "../../api/published_text.ts";
 import type { CircleDocument, WholePostDocument } from "../../api/schema.ts";
 import { useReading } from "../../api/use_answer.ts";
@@ -50,7 +49,7 @@ function WholePost({ circle, post }: { circle: CircleDocument; post: WholePostDo
       {post.text === null && (
         <p class="faint">{post.excerpt === "" ? words.titleOnly : words.excerptOnly}</p>
       )}
-      {hasReplies(circle) && <PostReplies circle={circle} post={post} />}
+      <PostReplies circle={circle} post={post} />
     </article>
   );
 }

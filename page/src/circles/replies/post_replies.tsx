@@ -3,7 +3,6 @@
 import { signal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import { ask } from "../../api/client.ts";
-import { shownText } from "../../api/published_text.ts";
 import type { CircleDocument, WholePostDocument } from "../../api/schema.ts";
 import { useAnswer, useLast } from "../../api/use_answer.ts";
 import { changesCircles } from "../../opinions/changes.ts";
@@ -83,9 +82,7 @@ function NewReply({ post, onSent }: { post: WholePostDocument; onSent: () => voi
       >
         <Button onClick={quote}>{words.quote}</Button>
       </ReplyForm>
-      <p class="faint">
-        {words.readers} {!post.author_gets_replies && words.mayNotArrive(shownText(post.alias))}
-      </p>
+      <p class="faint">{words.readers}</p>
     </>
   );
 }

@@ -89,9 +89,8 @@ export function Byline({
   );
 }
 
-/** A daemon of 0.9.0 gives no key. */
-function addressOf({ key, id }: CirclePost): string {
-  return addressTo("post", key ?? id);
+function addressOf({ key }: CirclePost): string {
+  return addressTo("post", key);
 }
 
 export function markAsSeen(post: CirclePost): void {

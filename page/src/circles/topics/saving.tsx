@@ -1,7 +1,6 @@
 // Saves a post, a topic or the whole map as a note, and updates that note.
 
 import { ask } from "../../api/client.ts";
-import { hasReplies } from "../../api/older_daemon.ts";
 import type { CircleDocument, SavedNoteDocument, SavedPostDocument } from "../../api/schema.ts";
 import { useReading } from "../../api/use_answer.ts";
 import { tell } from "../../shell/notice.tsx";
@@ -54,9 +53,7 @@ export function AddLaterPosts(given: SavingProps) {
 export function useSavedPosts(circle: CircleDocument): SavedPostDocument[] {
   const { id } = circle;
   const read = async (signal: AbortSignal) =>
-    hasReplies(circle)
-      ? (await ask("GET /v1/circles/{id}/saved-posts", { path: { id }, signal })).items
-      : [];
+    (await ask("GET /v1/circles/{id}/saved-posts", { path: { id }, signal })).items;
   return useReading(id, read, changesTopics).value ?? [];
 }
 

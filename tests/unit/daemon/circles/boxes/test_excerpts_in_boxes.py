@@ -77,7 +77,7 @@ async def post(keeper, node):
 
 
 async def leave(relay, keeper, kind, content):
-    """Put a record into the mailbox and remove nothing, as 0.7.0 does with excerpts."""
+    """Put a record into the mailbox and remove nothing."""
     records = keeper.records
     keys = BoxKeys.of_epoch(records.circle, records.membership.present_epoch)
     identity = sha256(content[:-SIGNATURE_BYTES]).digest()
@@ -147,7 +147,7 @@ async def test_an_early_excerpt_waits_for_its_post(
 async def test_an_excerpt_that_is_read_before_its_withdrawal_goes(
     relay, circle, members
 ):
-    """The author's 0.7.0 device has withdrawn the post, and left the excerpt there."""
+    """The author's device has withdrawn the post, and left the excerpt there."""
     ada, _, _ = members
     dan = writer(circle, "dan")
     said = dan.says("mill")

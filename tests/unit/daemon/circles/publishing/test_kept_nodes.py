@@ -146,12 +146,10 @@ def test_aliases_in_a_circle_end() -> None:
     assert successor(KEY, {LATER: None}, {KEY: LATER, LATER: KEY}) == LATER
 
 
-def test_a_label_is_not_rewritten_only_to_disarm_it():
-    """A device with 0.8.0 writes labels as they are, and would write it back."""
+def test_a_label_that_was_saved_as_it_is_gets_disarmed():
     summary = replace(SUMMARY, label="std::vector")
     old = node(
         label=summary.label, metadata={**node().metadata, "label": summary.label}
     )
 
-    assert updated(old, {KEY: summary}) is None
-    assert patched(node(), updated(node(), {KEY: summary})).label == "std:\u2060:vector"
+    assert patched(old, updated(old, {KEY: summary})).label == "std:\u2060:vector"

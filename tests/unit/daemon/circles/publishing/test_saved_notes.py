@@ -99,7 +99,7 @@ def test_an_update_replaces_its_quote_between_the_readers_lines():
 
 @pytest.mark.parametrize("is_of_0_9", [False, True])
 def test_an_update_never_overwrites_an_edited_quote(is_of_0_9):
-    """It is added once, with a remark. 0.9.0 recorded no hash to tell an edit by."""
+    """It is added once, with a remark. The note has no hash to tell an edit by."""
     text = saved("Six legs.").replace("Six", "==Six==")
     text = text.rpartition("<!--")[0] if is_of_0_9 else text
 

@@ -112,7 +112,7 @@ async def test_a_whole_note_returns_with_its_hidden_post(tmp_path, circle):
 async def test_any_order_leaves_the_whole_notes_of_the_last_excerpts(
     tmp_path, circle, seed
 ):
-    """A last excerpt without a whole note, as 0.8.0 writes it, leaves none."""
+    """A last excerpt without a whole note leaves none."""
     dice, ben, items = Random(seed), writer(circle, "ben"), []
     for note in range(4):
         for sequence in (1, 2):
