@@ -43,7 +43,6 @@ _SHOWN: Final = re.compile(
     r"image/(png|jpeg|gif|webp|avif|bmp)|(audio|video)/.*|application/pdf|text/plain"
 )
 """Media types that a browser shows without running anything in them."""
-_RANGE: Final = re.compile(r"bytes=([0-9]{0,18})-([0-9]{0,18})")
 _SAFE_HEADERS: Final = {
     "Content-Security-Policy": "sandbox; default-src 'none'; style-src 'unsafe-inline'",
     "X-Content-Type-Options": "nosniff",
@@ -342,15 +341,13 @@ async def get_file(call: ScopedCall) -> web.StreamResponse:
 
 def _range(request: web.Request, size: int) -> tuple[int, int, bool]:
     """Return (start, end, whether it is a part) of the bytes that are asked for."""
-    asked = request.headers.get(hdrs.RANGE, "")
-    found = _RANGE.fullmatch(asked)
-    if found is None or found.group() == "bytes=-":
+    try:
+        asked = request.http_range
+    except ValueError:
         return 0, size, False  # as RFC 9110 says of ranges that a server does not know
-    first, last = found.groups()
-    if first:
-        start, end = int(first), min(int(last) + 1, size) if last else size
-    else:
-        start, end = max(0, size - int(last)), size
+    if asked.start is None:
+        return 0, size, False
+    start, end, _ = asked.indices(size)
     if start >= end:
         raise ProblemError(
             HTTPStatus.REQUESTED_RANGE_NOT_SATISFIABLE,

@@ -81,7 +81,11 @@ class Column(msgspec.Struct, frozen=True):
 def print_table(
     columns: Sequence[Column], rows: Sequence[Sequence[str]], *, header: bool = True
 ) -> None:
-    """Print `rows` as aligned columns, one cell per column."""
+    """Print `rows` as aligned columns, one cell per column.
+
+    With rich, a command with 20 rows would take a third longer, and one with 1,000 rows
+    three times as long.
+    """
     titles = [column.title.upper() if header else "" for column in columns]
     needed = [max(map(width, cells)) for cells in zip(titles, *rows, strict=True)]
     room: Sequence[int] = needed

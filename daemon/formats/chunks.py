@@ -1,36 +1,24 @@
 """Cuts a stream of bytes into lines, larger chunks, or blocks of a given size."""
 
-from codecs import (
-    BOM_UTF16_BE,
-    BOM_UTF16_LE,
-    BOM_UTF32_BE,
-    BOM_UTF32_LE,
-    getincrementaldecoder,
-)
+import json
+from codecs import getincrementaldecoder
 from collections.abc import Iterable, Iterator
 from itertools import chain
 from typing import Final
 
 _BYTE_ORDER_MARK: Final = b"\xef\xbb\xbf"
 _MARK_BYTES: Final = 4
-_ENCODINGS: Final = {
-    BOM_UTF32_LE: "utf-32",  # before UTF-16, whose mark begins it
-    BOM_UTF32_BE: "utf-32",
-    BOM_UTF16_LE: "utf-16",
-    BOM_UTF16_BE: "utf-16",
-}
 
 
 def as_utf8(chunks: Iterable[bytes]) -> Iterator[bytes]:
-    """Transcode text to UTF-8 if it has a UTF-16 or UTF-32 byte order mark.
+    """Transcode JSON or markup to UTF-8 if it is in UTF-16 or UTF-32.
 
     Other bytes are yielded as they are.
     """
     parts = gathered(chunks, _MARK_BYTES)
     first = next(parts, b"")
-    marks = (mark for mark in _ENCODINGS if first.startswith(mark))
-    encoding = _ENCODINGS.get(next(marks, b""))
-    if encoding is None:
+    encoding = json.detect_encoding(first)
+    if encoding.startswith("utf-8"):
         yield first
         yield from parts
         return

@@ -62,6 +62,10 @@ def test_a_file_arrives_and_counts_as_safe(two: tuple[Daemon, Daemon]) -> None:
     wait_until(lambda: {safe_on(each.api, "photo") for each in two} == {2})
     part = phone.api.request("GET", path, headers={"Range": "bytes=262140-262150"})
     assert (part.status, part.content) == (206, content[262140:262151])
+    tail = phone.api.request("GET", path, headers={"Range": "bytes=-3"})
+    assert (tail.status, tail.content) == (206, content[-3:])
+    outside = {"Range": f"bytes={len(content)}-"}
+    assert phone.api.request("GET", path, headers=outside).status == 416
     unheard = {"Range": f"bytes=0-{'9' * 5000}"}
     assert phone.api.request("GET", path, headers=unheard).status == 200
 

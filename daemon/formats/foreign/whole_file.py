@@ -1,7 +1,6 @@
 """Reads a whole file into memory, and converts it to UTF-8."""
 
 import re
-from codecs import BOM_UTF8, BOM_UTF16_BE, BOM_UTF16_LE, BOM_UTF32_BE
 from collections.abc import Iterable
 from typing import Final
 
@@ -9,11 +8,10 @@ import msgspec
 
 from crdt.errors import InvalidError
 from daemon.formats import code_pages
-from daemon.formats.chunks import as_utf8
 from fractality_client.messages import Message
 
 MAX_FILE_BYTES: Final = 64 * 1024 * 1024
-_MARKS: Final = (BOM_UTF8, BOM_UTF16_LE, BOM_UTF16_BE, BOM_UTF32_BE)
+_WITH_MARK: Final = ("utf-8-sig", "utf-16", "utf-32")
 _DECLARED: Final = re.compile(rb"""\s*<\?xml[^>]*encoding=["']([\w.-]+)["']""")
 
 
@@ -39,28 +37,27 @@ def whole(chunks: Iterable[bytes], reading: ReadOptions) -> bytes:
             )
             raise InvalidError("file", detail)
     content = bytes(held)
-    if content.startswith(_MARKS):
-        content = b"".join(as_utf8((content,))).removeprefix(BOM_UTF8)
-    elif reading.encoding:
-        return _recoded(content, reading.encoding)
-    elif content[:2].count(0) == 1:
-        return _recoded(content, "utf-16-le" if content[0] else "utf-16-be")
-    declared = _declared(content)
-    try:
-        content.decode()
-    except UnicodeError:
-        encoding = declared or code_pages.guessed(content)
-        if not declared:
-            reading.remarks.append(
-                Message(
-                    "import.encoding_guessed",
-                    "The file is not UTF-8, and was read as {encoding}. If letters are"
-                    " wrong, undo the import and name the encoding: --encoding cp1250.",
-                    encoding=encoding,
-                )
-            )
-        return _recoded(content, encoding)
-    return content
+    return _recoded(content, _encoding(content, reading))
+
+
+def _encoding(content: bytes, reading: ReadOptions) -> str:
+    """Return the encoding of a file, and add a remark if it is only a guess."""
+    found = code_pages.detected(content)
+    if reading.encoding and found not in _WITH_MARK:
+        return reading.encoding
+    if found in ("utf-8", *_WITH_MARK) or (found == "cp1252" and content.isascii()):
+        return found
+    if declared := _declared(content):
+        return declared
+    reading.remarks.append(
+        Message(
+            "import.encoding_guessed",
+            "The file is not UTF-8, and was read as {encoding}. If letters are"
+            " wrong, undo the import and name the encoding: --encoding cp1250.",
+            encoding=found,
+        )
+    )
+    return found
 
 
 def _declared(content: bytes) -> str:

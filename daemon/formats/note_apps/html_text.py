@@ -5,8 +5,9 @@ They have a `div` for each line, and their own markup for checklists and code.
 
 import base64
 import binascii
+import json
 import re
-from codecs import BOM_UTF8, BOM_UTF16_BE, BOM_UTF16_LE
+from codecs import BOM_UTF8
 from collections import Counter
 from collections.abc import Callable
 from contextlib import suppress
@@ -84,8 +85,11 @@ _DATA_URL: Final = re.compile(r"data:([^,;]*)([^,]*),", re.IGNORECASE)
 
 def parse_html(content: str | bytes, *, is_xml: bool = False) -> Document:
     """Parse a page as a browser does; raise `InvalidError` if it is too complex."""
-    if isinstance(content, bytes) and content.startswith((BOM_UTF16_LE, BOM_UTF16_BE)):
-        content = content.decode("utf-16", "replace")
+    if (
+        isinstance(content, bytes)
+        and (form := json.detect_encoding(content)) != "utf-8"
+    ):
+        content = content.decode(form, "replace")  # the limits below count bytes
     if isinstance(content, str):
         content = BOM_UTF8 + content.encode()
     if is_xml:  # an HTML parser would put all that follows `<script/>` inside it

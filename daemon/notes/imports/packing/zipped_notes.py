@@ -40,8 +40,6 @@ _MAX_INNER_RATIO: Final = 10
 _MACINTOSH: Final = "__MACOSX"
 """A folder that macOS adds to archives; it has no notes."""
 _UTF8_NAME: Final = 0x800
-_SAMPLES: Final = 200
-_SAMPLE_BYTES: Final = 16 * 1024
 _Member: TypeAlias = tuple[zipfile.ZipFile, zipfile.ZipInfo]
 
 
@@ -159,11 +157,12 @@ def _files(
     members = [
         each for each in archive.infolist() if each.filename and not each.is_dir()
     ]
-    odd = {each: name for each in members if (name := _odd_name(each))}
-    if odd and not encoding:
-        encoding = _named_in_notes(archive, [*odd.values()])
-    if odd and not encoding:
-        encoding = code_pages.guessed(b"\n".join(odd.values()), code_pages.OF_NAMES)
+    odd = {e: e.orig_filename.encode("cp437") for e in members if _lacks_encoding(e)}
+    found = code_pages.detected(b"\n".join(odd.values()), code_pages.OF_NAMES)
+    if found == "utf-8":
+        encoding = found
+    elif not encoding:
+        encoding = found
         remarks.append(
             Message(
                 "zip.encoding_guessed",
@@ -175,7 +174,7 @@ def _files(
         )
     files: dict[PurePosixPath, zipfile.ZipInfo] = {}
     for each in members:
-        path = odd[each].decode(encoding, "replace") if each in odd else _name(each)
+        path = odd[each].decode(encoding, "replace") if each in odd else each.filename
         file = PurePosixPath(path.replace("\\", "/"))
         if file.parts[:1] != (_MACINTOSH,):
             files[file] = each
@@ -186,36 +185,8 @@ def _files(
     return {Path(*f.parts[has_top:]): (archive, each) for f, each in files.items()}
 
 
-def _name(member: zipfile.ZipInfo) -> str:
-    """Return the path of a file; macOS writes UTF-8 without saying so."""
-    if not member.flag_bits & _UTF8_NAME:
-        with contextlib.suppress(UnicodeError):
-            return member.filename.encode("cp437").decode()
-    return member.filename
-
-
-def _odd_name(member: zipfile.ZipInfo) -> bytes:
-    """Return the bytes of a path if it is in a code page of Windows."""
+def _lacks_encoding(member: zipfile.ZipInfo) -> bool:
+    """Whether a path is not ASCII, and the ZIP file does not say what it is instead."""
     name = member.filename  # on Windows, each byte of a backslash became a slash
-    is_other = name != member.orig_filename.replace(os.sep, "/")
-    is_known = member.flag_bits & _UTF8_NAME or is_other
-    if is_known or name.isascii() or _name(member) != name:
-        return b""
-    return member.orig_filename.encode("cp437")
-
-
-def _named_in_notes(archive: zipfile.ZipFile, names: list[bytes]) -> str:
-    """Return the encoding in which most names are found in the notes, if any are."""
-    notes = [each for each in archive.infolist() if each.filename.endswith(NOTE)]
-    texts = bytearray()
-    for note in notes[:_SAMPLES]:
-        with contextlib.suppress(OSError), open_member(archive, note) as file:
-            texts += file.read(_SAMPLE_BYTES)
-
-    def found(encoding: str) -> int:
-        paths = (name.decode(encoding, "replace") for name in names[:_SAMPLES])
-        stems = (PurePosixPath(path).stem for path in paths)
-        return sum(not stem.isascii() and stem.encode() in texts for stem in stems)
-
-    best = max((*code_pages.OF_NAMES, "cp852", "cp857", "cp737", "cp874"), key=found)
-    return best if found(best) else ""
+    has_unicode_field = name != member.orig_filename.replace(os.sep, "/")
+    return not (member.flag_bits & _UTF8_NAME or has_unicode_field or name.isascii())

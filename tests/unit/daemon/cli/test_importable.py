@@ -116,7 +116,7 @@ def zipped(files, code_page="utf-8"):
 
     class Member(zipfile.ZipInfo):
         def _encodeFilenameFlags(self):  # noqa: N802
-            return self.filename.encode(code_page), self.flag_bits
+            return self.filename.encode(code_page), self.flag_bits & ~0x800  # not UTF-8
 
     content = io.BytesIO()
     with zipfile.ZipFile(content, "w") as archive:
@@ -126,23 +126,32 @@ def zipped(files, code_page="utf-8"):
 
 
 @pytest.mark.parametrize(
-    ("name", "code_page"), [("屋顶", "gbk"), ("表", "cp932"), ("Крыша", "cp866")]
+    ("names", "code_page"),
+    [
+        ("屋顶 会议记录 读书笔记", "gbk"),
+        ("表 会議のメモ 読書ノート", "cp932"),  # the second byte of 表 is a backslash
+        ("Крыша Заметки", "cp866"),
+        ("Łąka Książki", "cp852"),
+        ("Töpfe", "cp850"),
+        ("Töpfe", "utf-8"),
+    ],
 )
-def test_links_tell_the_encoding_of_names(tmp_path, name, code_page):
-    """Explorer writes names in a code page, and does not say which."""
-    path = tmp_path / "notes.zip"
-    path.write_bytes(zipped({"a.md": f"[[{name}]]", f"{name}.md": ""}, code_page))
+def test_the_encoding_of_names_is_detected(tmp_path, names, code_page):
+    """Neither Explorer nor macOS says which it has used. Only a guess is reported."""
+    path, files = tmp_path / "notes.zip", {f"{each}.md": b"" for each in names.split()}
+    path.write_bytes(zipped(files, code_page))
 
-    assert notes_of(open_importable(path)).keys() == {"a.md", f"{name}.md"}
+    assert notes_of(open_importable(path)) == files
+    assert bool(open_importable(path).notes.remarks) == (code_page != "utf-8")
 
 
 def test_a_guess_at_names_is_told_and_can_be_corrected(tmp_path):
-    """Without links, nothing tells the encoding."""
+    """One short name can be too little to detect its encoding."""
     path = tmp_path / "notes.zip"
-    path.write_bytes(zipped({"Łąka.md": ""}, "cp852"))
+    path.write_bytes(zipped({"表.md": ""}, "cp932"))
 
     assert "--encoding" in open_importable(path).notes.remarks[0]
-    assert notes_of(open_importable(path, "cp852")).keys() == {"Łąka.md"}
+    assert notes_of(open_importable(path, "cp932")).keys() == {"表.md"}
 
 
 def test_the_parts_in_an_export_of_notion_are_read(tmp_path):

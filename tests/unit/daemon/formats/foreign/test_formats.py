@@ -100,6 +100,11 @@ def test_a_bad_row_costs_only_itself():
         ("水車は川のそばにあります", "cp932"),
         ("물레방아는 강 옆에 있습니다", "cp949"),
         ("我们的水车在河的旁边", "gbk"),
+        ("Żółta łąka nad rzeką", "cp1250"),
+        ("Příliš žluťoučký kůň", "cp1250"),
+        ("Değirmen ırmağın yanında", "cp1254"),  # noqa: RUF001  # it is Turkish
+        ("הטחנה עומדת ליד הנהר", "cp1255"),
+        ("Müller-Straße 5 €", "cp1252"),
     ],
 )
 def test_a_code_page_is_guessed_and_told(label, encoding):
@@ -108,6 +113,24 @@ def test_a_code_page_is_guessed_and_told(label, encoding):
 
     assert read.labels == [label]
     assert "--encoding" in read.remarks
+
+
+def test_a_late_letter_in_utf_8_is_no_guess():
+    """By default, chardet looks only at the first 200 kB."""
+    read = Read("csv", ("Label\n" + f"{'a' * 200}\n" * 1100 + "Łódź\n").encode())
+
+    assert (read.labels[-1], read.remarks) == ("Łódź", "")
+
+
+@pytest.mark.parametrize("encoding", ["ibm850", "macintosh", "iso-8859-15"])
+def test_a_declared_encoding_is_used(encoding):
+    """Also one that would never be guessed."""
+    body = '<opml><body><outline text="Mühle"/></body></opml>'
+    text = f'<?xml version="1.0" encoding="{encoding}"?>{body}'
+
+    read = Read("opml", text.encode(encoding))
+
+    assert (read.labels[-1], read.remarks) == ("Mühle", "")
 
 
 def test_a_named_encoding_is_used():
@@ -253,7 +276,7 @@ def test_a_file_without_end_is_refused(name):
         ('<span class="colored c-red">List<String></span>', "List<String>"),
         ("a &lt;b&gt; c", "a <b> c"),
         ("use <b> for bold, if a < b", "use <b> for bold, if a < b"),
-        ("a\x0b\x00 b", "a b"),
+        ("Mend the roof\x0b\x00 before winter", "Mend the roof before winter"),
         ("?a=1&copy=2", "?a=1&copy=2"),
     ],
 )
