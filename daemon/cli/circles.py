@@ -126,7 +126,7 @@ def paragraph(text: str) -> str:
 
 def print_question(circle: Document, *, err: bool = False) -> None:
     """Print a circle's question, if it has one."""
-    question, description = circle["question"], circle["description"]
+    question, description = circle.get("question"), circle.get("description")
     if question:
         click.secho(paragraph(question), bold=True, err=err)
     if description:

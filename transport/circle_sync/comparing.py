@@ -44,13 +44,8 @@ sets does not change it.
 def difference_of(
     here: CircleSetState, there: CircleSetState, kind: ItemKind
 ) -> Difference:
-    """Return the difference between two sets, (0, 0) if they are equal.
-
-    A set that one side does not know counts as equal.
-    """
-    mine, theirs = here.summary(kind), there.summary(kind)
-    if mine is None or theirs is None:
-        return EQUAL
+    """Return the difference between two sets, (0, 0) if they are equal."""
+    mine, theirs = here.sets[kind], there.sets[kind]
     total = int.from_bytes(mine.total) - int.from_bytes(theirs.total)
     return mine.count - theirs.count, total % 2 ** (8 * ID_BYTES)
 
@@ -252,7 +247,7 @@ class SetComparison:
             return None
         names, kind = running.names, running.kind
         running.rounds += 1
-        count = len(names) + there.count(kind)
+        count = len(names) + there.sets[kind].count
         limit = LEAST_ROUNDS + count // NAMES_OF_ROUND
         if running.rounds > min(limit, MAX_ROUNDS):
             return CircleEnd.ENDLESS

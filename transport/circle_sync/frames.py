@@ -64,41 +64,18 @@ class SetSummary(_Frame, frozen=True):
     """Sum of all ids modulo 2^256, big-endian."""
 
 
-class ModerationState(_Frame, frozen=True):
-    """The summary of the sender's moderation records."""
-
-    summary: SetSummary
-    result: Bytes32 | None = None
-    """The consensus hash while posts are hidden; sent here so that 0.5.0 ignores it."""
-
-
 class CircleSetState(_Frame, frozen=True):
     """The summaries of the sender's sets, and the result it computed from them."""
 
-    sets: tuple[SetSummary, SetSummary, SetSummary, SetSummary]
+    sets: Annotated[
+        tuple[SetSummary, ...],
+        msgspec.Meta(min_length=len(ItemKind), max_length=len(ItemKind)),
+    ]
+    """By `ItemKind`."""
     result: Bytes32 | None
     """Hash of the consensus of exactly these sets, None if it is not computed yet."""
     is_paused: bool
     """The person paused the device: it neither sends nor accepts items."""
-    moderation: ModerationState | None = None
-    """None if the sender does not know that set: then no frame may name it."""
-    excerpts: SetSummary | None = None
-    """None if the sender does not know excerpts, like 0.7.0."""
-    whole_notes: SetSummary | None = None
-    """None if the sender does not know whole notes, like 0.8.0."""
-    replies: SetSummary | None = None
-    """None if the sender does not know replies, like 0.9.0."""
-
-    def summary(self, kind: ItemKind) -> SetSummary | None:
-        """Return the summary of a set, None if the sender does not know it."""
-        moderation = self.moderation.summary if self.moderation else None
-        later = moderation, self.excerpts, self.whole_notes, self.replies
-        return (*self.sets, *later)[kind]
-
-    def count(self, kind: ItemKind) -> int:
-        """Return how many items of a kind the sender has."""
-        summary = self.summary(kind)
-        return summary.count if summary else 0
 
 
 class Split(_Frame, frozen=True, tag=0):
@@ -197,7 +174,7 @@ class Bye(_Frame, frozen=True, tag=7):
 
 
 class ForwardSignal(_Frame, frozen=True, tag=64):
-    """An offer or answer for another device. Releases up to 0.9.0 ignore it."""
+    """An offer or answer for another device."""
 
     content: Annotated[bytes, msgspec.Meta(max_length=MAX_FORWARDED_BYTES)]
 
@@ -216,11 +193,6 @@ CircleFrame: TypeAlias = (
 
 
 def encode(frame: CircleFrame) -> bytes:
-    if isinstance(frame, Hello | StateChanged):
-        fields = msgspec.structs.astuple(frame.state)
-        while fields[-1] is None:  # sets that the sender does not know
-            fields = fields[:-1]
-        frame = msgspec.structs.replace(frame, state=fields)
     return encode_message(frame)
 
 

@@ -73,8 +73,6 @@ class SyncStatus:
     def compare_results(self) -> list[CircleAction]:
         """Report different results from equal sets, once for each pair of results."""
         here, there = self.here.result, self.there.result
-        if here is None and self.here.moderation and self.there.moderation:
-            here, there = self.here.moderation.result, self.there.moderation.result
         if here is None or there is None or here == there:
             return []
         is_new = (here, there) not in self._alarms and len(self._alarms) < MAX_ALARMS

@@ -5,7 +5,6 @@ Specification: docs/protocol/circle-sync.md. Flow control bounds the payloads.
 
 from typing import Final
 
-from crdt.circle_records.items import ItemKind
 from transport.circle_sync.frames import CircleFrame, CircleSetState, Compare, Give
 from transport.rate_limit import TokenBucket
 
@@ -29,7 +28,7 @@ class CircleRateLimit:
         self._started_ms = now_ms
         self._number = 0
         self._requested = 0
-        self._count = sum(map(here.count, ItemKind))
+        self._count = sum(each.count for each in here.sets)
 
     def admits(self, frame: CircleFrame, now_ms: int) -> bool:
         """Return whether the peer may send this frame now. If not, it floods.
@@ -49,7 +48,7 @@ class CircleRateLimit:
 
         Each `PORTION_SECONDS` it may request as many items as a circle has.
         """
-        self._count = max(self._count, sum(map(here.count, ItemKind)))
+        self._count = max(self._count, sum(each.count for each in here.sets))
         self._requested += count
         portion = max(LEAST_PORTION, self._count)
         seconds = (now_ms - self._started_ms) / 1000

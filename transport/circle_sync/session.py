@@ -177,7 +177,7 @@ class CircleSession:
     def _note_changes(
         self, before: CircleSetState, after: CircleSetState, now_ms: int
     ) -> None:
-        changed = [k for k in ItemKind if before.summary(k) != after.summary(k)]
+        changed = [k for k in ItemKind if before.sets[k] != after.sets[k]]
         for kind in changed:
             self._comparison.note_change(kind, now_ms)
         for deciding in (each.accepted_after for each in KIND_RULES.values()):
@@ -215,18 +215,12 @@ class CircleSession:
         them (`is_own`), and otherwise only announce them.
         """
         self._update_state(state, now_ms)
-        keys = [key_of(name) for name in names] if self._may_name(kind) else []
+        keys = [key_of(name) for name in names]
         if is_own:
             self._sender.queue_new(kind, keys)
         else:
             self._gossip.queue_announcement(kind, keys, now_ms)
         return self._follow_up([], now_ms)
-
-    def _may_name(self, kind: ItemKind) -> bool:
-        """Whether the peer is known to support a set; before Hello it may be 0.5.0."""
-        if kind < ItemKind.MODERATION:
-            return True
-        return self.greeted is not None and self._status.there.summary(kind) is not None
 
     def recheck(self, now_ms: int) -> list[CircleAction]:
         """End the backoff of set comparisons, since refused items may be

@@ -18,6 +18,7 @@ from transport.circle_sync.frames import Wanted
 from transport.circle_sync.reconciliation import answer_ranges, opening_ranges
 from transport.circle_sync.sorted_names import SortedNames, name_of
 from transport.dialing.reasons import RelayFailure
+from transport.protocol import OtherProtocolError
 from transport.relay.failures import REFUSALS, RelayError
 from transport.relay.greeting import (
     MAX_VISIT_BYTES,
@@ -223,6 +224,9 @@ async def greeting_open_relay(socket: MessageSocket) -> AsyncIterator[OpenRelay]
         yield OpenRelay(connection, relay)
     except OSError:  # a TimeoutError is one, too
         raise RelayError(RelayFailure.BROKE_OFF) from None
+    except OtherProtocolError as error:
+        failure = RelayFailure.OLDER if error.is_older else RelayFailure.NEWER
+        raise RelayError(failure) from None
     except ForgedError:
         raise RelayError(RelayFailure.NOT_PROVED) from None
     except PeerError:

@@ -43,6 +43,8 @@ from daemon.sync.store_and_forward.box_client import (
     entered,
 )
 from daemon.sync.store_and_forward.visits import Visits
+from transport.dialing.reasons import RelayFailure
+from transport.relay.failures import RelayError
 from transport.waiting import wait_at_most
 
 REREAD_SECONDS: Final = 3600.0
@@ -86,6 +88,12 @@ class CircleBoxes:
     def has_all(self) -> bool:
         """Whether a relay has all records that this device may send to the circle."""
         return any(each.is_in_step for each in self._visits.values())
+
+    @property
+    def failures(self) -> dict[str, RelayFailure]:
+        """Why the last visit to a relay failed, by the relay's address."""
+        visits = self._visits.items()
+        return {str(relay.address): e.failure for relay, e in visits if e.failure}
 
     def check_now(self) -> None:
         """Poll every relay now, as after a change of network or of the pause state."""
@@ -150,6 +158,8 @@ class RelayVisitor:
         self._changed = self.visits.is_due
         """Set when the box or the records of this device have changed."""
         self.is_in_step = False
+        self.failure: RelayFailure | None = None
+        """Why the last visit failed; None once the relay lets this device in."""
 
     def note(self, change: RecordsChange) -> None:
         """Schedule an upload of new records, and a reread of items that a new member
@@ -173,7 +183,8 @@ class RelayVisitor:
                 return None
             try:
                 await self._exchange(epoch, is_wanted)
-            except FractalityError:
+            except FractalityError as error:
+                self.failure = error.failure if isinstance(error, RelayError) else None
                 if is_wanted():
                     raise
             finally:
@@ -199,6 +210,7 @@ class RelayVisitor:
             await self._read_box(latest)
         self._latest = epoch
         async with self._entered(keys) as client:
+            self.failure = None
             view = self._views[epoch]
             await client.reserve_room(self._former_boxes())
             while not is_over():

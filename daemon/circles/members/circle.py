@@ -262,7 +262,11 @@ class Circle:
     def overview(self) -> CircleView:
         """Return the circle's members, record counts and sync status, for display."""
         return circle_view(
-            self.records, self.participation, self._result_hash(), is_left=self._is_left
+            self.records,
+            self.participation,
+            self.sharing,
+            self._result_hash(),
+            is_left=self._is_left,
         )
 
     @property

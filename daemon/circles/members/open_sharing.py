@@ -34,7 +34,7 @@ from daemon.circles.records.store import CircleStore
 from daemon.core.clocks import Clocks
 from daemon.sync.store_and_forward.visits import Visits
 from fractality_client.messages import Message
-from transport.dialing.reasons import RelayFailure
+from transport.dialing.reasons import FIXES, RelayFailure
 from transport.lifetime import RunningPart, run_with
 from transport.relay.failures import RelayError
 from transport.relay.relay_address import (
@@ -104,6 +104,16 @@ class OpenSharing(RunningPart):
     def has_everything(self) -> bool:
         """Whether the last sync showed that the relay has all current local records."""
         return self._confirmed == self._sums() and not self._refused
+
+    @property
+    def failures(self) -> dict[str, RelayFailure]:
+        """Why the last visit to the relay failed, if it did, by the relay's address."""
+        fault = self._visits.fault
+        return (
+            {self.reader.address: fault.failure}
+            if isinstance(fault, RelayError)
+            else {}
+        )
 
     @property
     def cause(self) -> str | None:
@@ -259,6 +269,13 @@ async def found_at(
                 " must run with --open-circles. Ask its operator for a"
                 " map code, and add that to the address in place of the access code.",
                 reason=error.failure,
+            )
+        if error.failure in (RelayFailure.OLDER, RelayFailure.NEWER):
+            message = Message(
+                "circle.relay_other_version",
+                "The circle was not created: {reason}. {fix}",
+                reason=error.failure,
+                fix=FIXES[error.failure],
             )
         raise ConflictError(message) from None
     return made

@@ -1,6 +1,6 @@
 """Describes a circle's members, records and sync status."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from typing import Literal
 
 import msgspec
@@ -10,12 +10,14 @@ from crdt.circle_records.items import ItemKind
 from crdt.ids import AuthorKey, CircleId
 from crdt.roster.circle_roster import circle_name, circle_preset, founding_of, person
 from crdt.roster.rules import Member
+from daemon.circles.members.open_sharing import OpenSharing
 from daemon.circles.members.participation import Participation
 from daemon.circles.members.status import (
     CONNECTING,
     CircleHealth,
     Facts,
     HealthReport,
+    RefusedDevice,
     health,
 )
 from daemon.circles.records.records import CircleRecords
@@ -72,12 +74,13 @@ class CircleView(msgspec.Struct, frozen=True):
 def circle_view(
     records: CircleRecords,
     participation: Participation,
+    sharing: OpenSharing | None,
     result_hash: bytes | None,
     *,
     is_left: bool,
 ) -> CircleView:
     """Return the state of a circle; `is_left` says whether this person left it."""
-    found = circle_health(records, participation, is_left=is_left)
+    found = circle_health(records, participation, sharing, is_left=is_left)
     roster = records.roster
     contributions = records.sets.sum(ItemKind.CONTRIBUTION)
     founder = founding_of(roster).author_key
@@ -111,7 +114,11 @@ def circle_view(
 
 
 def circle_health(
-    records: CircleRecords, participation: Participation, *, is_left: bool
+    records: CircleRecords,
+    participation: Participation,
+    sharing: OpenSharing | None,
+    *,
+    is_left: bool,
 ) -> HealthReport:
     """Return a circle's sync status and its cause."""
     own = person(records.roster, records.author)
@@ -130,8 +137,23 @@ def circle_health(
             is_disk_full=participation.sessions.last_end is CircleEnd.DISK_FULL,
             last_end=participation.sessions.last_end,
             obstacle=apart_at_ntfy(participation.connecting.ntfy, participation.known),
+            refused=[*_refused(records, participation)],
+            relay_failures=participation.boxes.failures
+            | (sharing.failures if sharing else {}),
         )
     )
+
+
+def _refused(
+    records: CircleRecords, participation: Participation
+) -> Iterator[RefusedDevice]:
+    """Yield the devices of present members that have another protocol number."""
+    for device, cause in participation.sessions.refused.items():
+        known = participation.known.get(device)
+        member = person(records.roster, known.author) if known else None
+        if member is not None and not member.is_removed:
+            alias = None if member.public_key == records.author else member.alias
+            yield RefusedDevice(alias, is_older=cause is CircleEnd.PEER_OLDER)
 
 
 def _member_view(

@@ -51,7 +51,7 @@ from daemon.core.clocks import Clocks
 from daemon.sync.connections.internet import Internet
 from daemon.sync.store_and_forward.box_client import MeetAtRelay, ReachBox, reaching_as
 from transport.circle_sync.actions import CircleEnd, CircleNews, SignalReceived
-from transport.circle_sync.frames import CircleSetState, ModerationState, SetSummary
+from transport.circle_sync.frames import CircleSetState, SetSummary
 from transport.lifetime import RunningPart, run_with
 from transport.links.ice_servers import IceServers
 from transport.pairing.circle_ticket import MAX_TICKET_ADDRESSES
@@ -215,17 +215,8 @@ class Participation(RunningPart):
     def state(self) -> CircleSetState:
         """Return the set checksums, consensus hash and pause state to send to peers."""
         sums = (self._records.sets.sum(kind) for kind in ItemKind)
-        statements, cards, contributions, votes, moderation, *texts = (
-            SetSummary(each.count, each.total.to_bytes(_SUM_BYTES)) for each in sums
-        )
-        result, is_hiding = self._result_hash(), self._records.sets.moderation.hidden
-        return CircleSetState(
-            (statements, cards, contributions, votes),
-            None if is_hiding else result,
-            self.is_paused,
-            ModerationState(moderation, result if is_hiding else None),
-            *texts,
-        )
+        sets = (SetSummary(e.count, e.total.to_bytes(_SUM_BYTES)) for e in sums)
+        return CircleSetState(tuple(sets), self._result_hash(), self.is_paused)
 
     def pause(self, *, is_paused: bool) -> None:
         """Stop exchanging records, or resume; links stay, so that peers are told."""

@@ -83,6 +83,8 @@ class CircleSessions:
         self._running: dict[DeviceId, _RunningSession] = {}
         self.last_end: CircleEnd | None = None
         """Why the last session ended; None once another one makes progress."""
+        self.refused: Final[dict[DeviceId, CircleEnd]] = {}
+        """The devices whose last greeting had another protocol number."""
 
     @property
     def peers(self) -> frozenset[DeviceId]:
@@ -113,7 +115,10 @@ class CircleSessions:
         finally:
             if self._running.get(peer) is running:
                 del self._running[peer]
-            self.last_end = cause
+            if cause in (CircleEnd.PEER_OLDER, CircleEnd.PEER_NEWER):
+                self.refused[peer] = cause
+            else:
+                self.last_end = cause
             self._changed()
 
     def report(self, peer: DeviceId, news: CircleNews) -> None:
@@ -124,6 +129,7 @@ class CircleSessions:
         match news:
             case Greeted():
                 running.is_greeted = True
+                self.refused.pop(peer, None)
             case Progress():
                 had_statements = self.has_all(peer, ItemKind.STATEMENT)
                 running.progress, self.last_end = news, None

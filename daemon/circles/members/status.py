@@ -3,15 +3,17 @@
 Rule: report only known facts. If nobody answers, the status is "alone", not "synced".
 """
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from enum import StrEnum
 from typing import Final
 
 import msgspec
 
 from daemon.sync.devices.obstacles import BOTH_ON, Apart, Obstacle, explain_apart
+from daemon.sync.devices.status_messages import UPDATE_HERE
 from fractality_client.messages import Message
 from transport.circle_sync.actions import CircleEnd
+from transport.dialing.reasons import FIXES, RelayFailure
 
 
 class CircleHealth(StrEnum):
@@ -39,6 +41,14 @@ class SessionHealth(msgspec.Struct, frozen=True):
     is_stalled: bool
 
 
+class RefusedDevice(msgspec.Struct, frozen=True):
+    """A device that has another protocol number. A circle knows no names of devices."""
+
+    alias: str | None
+    """The member whose device it is; None for this person."""
+    is_older: bool
+
+
 class Facts(msgspec.Struct, frozen=True):
     """The facts from which the state of a circle follows."""
 
@@ -61,6 +71,9 @@ class Facts(msgspec.Struct, frozen=True):
     """Why the last session ended; None if another one made progress since."""
     obstacle: Apart | None = None
     """Why nobody is linked, if this device meets the others at ntfy servers."""
+    refused: Sequence[RefusedDevice] = ()
+    relay_failures: Mapping[str, RelayFailure] = {}
+    """Why the last visit to a relay of the circle failed, by its address."""
 
 
 class HealthReport(msgspec.Struct, frozen=True):
@@ -89,7 +102,7 @@ def health(facts: Facts) -> HealthReport:
     own = _of_this_person(facts)
     if own is not None:
         return own
-    fault = _fault(facts)
+    fault = _other_version(facts) or _fault(facts)
     if fault is not None:
         return fault
     sessions = [each for each in facts.sessions if each.is_greeted]
@@ -150,6 +163,53 @@ def _of_this_person(facts: Facts) -> HealthReport | None:
             Message("sync.paused_here", "paused on this device"),
             Message("sync.paused_here.fix", "To resume: 'fractality sync --resume'."),
         )
+    return None
+
+
+def _other_version(facts: Facts) -> HealthReport | None:
+    """Return who needs an update, if anybody does; this device comes first."""
+    failures = facts.relay_failures
+    has_newer = not all(each.is_older for each in facts.refused)
+    if has_newer or RelayFailure.NEWER in failures.values():
+        cause = Message(
+            "circle_sync.version.older_here",
+            "a device or relay of the circle runs a newer version of Fractality",
+        )
+        return HealthReport(CircleHealth.STALLED, cause, UPDATE_HERE)
+    if any(each.alias is None for each in facts.refused):
+        return HealthReport(
+            CircleHealth.STALLED,
+            Message(
+                "circle_sync.version.own_older",
+                "another device of yours runs an older version of Fractality",
+            ),
+            Message(
+                "circle_sync.version.own_older.fix",
+                "Update Fractality on your other devices. Nothing is lost.",
+            ),
+        )
+    if aliases := sorted({each.alias for each in facts.refused if each.alias}):
+        return HealthReport(
+            CircleHealth.STALLED,
+            Message(
+                "circle_sync.version.member_older",
+                "a device of {names} runs an older version of Fractality",
+                names=", ".join(aliases),
+            ),
+            Message(
+                "circle_sync.version.member_older.fix",
+                "Ask them to update Fractality. Nothing is lost, and the other members"
+                " still sync.",
+            ),
+        )
+    for address, failure in failures.items():
+        if failure is RelayFailure.OLDER:
+            cause = Message(
+                "circle_sync.version.relay_older",
+                "the relay at {address} runs an older version of Fractality",
+                address=address,
+            )
+            return HealthReport(CircleHealth.STALLED, cause, FIXES[failure])
     return None
 
 

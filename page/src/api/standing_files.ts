@@ -5,7 +5,7 @@ import type { AttachmentCounts, SpaceStatus } from "./schema.ts";
 /** Returns the most urgent reason why a device may not have all attachments, and how many it concerns. */
 export function lackedFiles(device: { attachments?: AttachmentCounts } | undefined) {
   const counts = device?.attachments;
-  const kind = (["missing", "unconfirmed", "skipped"] as const).find((each) => counts?.[each]);
+  const kind = (["missing", "skipped"] as const).find((each) => counts?.[each]);
   return counts && kind ? { kind, count: counts[kind] } : null;
 }
 

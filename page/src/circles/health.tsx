@@ -13,6 +13,7 @@ export function HealthLine({ circle }: { circle: CircleDocument }) {
   const { reader, state, counts, cause, in_step, checks, preset, connecting } = circle;
   const { health } = texts.circles;
   const isAlone = counts.members === 1; // the headline says so
+  const needsUpdate = circle.messages?.cause?.code.startsWith("circle_sync.version.");
   const isActive = state === "active";
   return (
     <div class="circle-health">
@@ -26,7 +27,7 @@ export function HealthLine({ circle }: { circle: CircleDocument }) {
       )}
       {isActive && circle.language_warning && <p role="note">{messageOf(circle, "language_warning")}</p>}
       {isActive && connecting && <p role="status">{topicWords.connecting}</p>}
-      {isActive && !isAlone && !connecting && cause && (
+      {isActive && (!isAlone || needsUpdate) && !connecting && cause && (
         <p>
           {health.notInStep(messageOf(circle, "cause"))} <span class="faint">{messageOf(circle, "fix")}</span>
         </p>

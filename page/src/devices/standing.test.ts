@@ -101,7 +101,6 @@ test("nothing is called synced or up to date while an attachment is elsewhere", 
     false,
   ]);
   assert.deepEqual(told({}, { skipped: 2 }, off).slice(2), ["Has all notes, but does not keep 2 attachments", false]);
-  assert.equal(told({}, { unconfirmed: 2 }, off)[1], "PC has not confirmed 2 attachments.");
   assert.deepEqual(told({ only_there: 2 }, { skipped: 2 }, { role: "relay" }).slice(0, 2), [
     "Your notes are on this device and the relay.",
     "This device has the only known copy of 2 attachments.",

@@ -98,7 +98,7 @@ class Side:
     def greet(self, there: CircleSetState | None = None) -> list[CircleAction]:
         """Let the peer say hello, and acknowledge ours."""
         state = there or SimRecords(9).state()
-        hello = Hello((1, 1), CIRCLE, bytes(8), 1, "rc1", state)
+        hello = Hello(CIRCLE, bytes(8), 1, "rc1", state)
         return self.hear(hello, Acknowledge(0, 0))
 
     def pass_time(self, ms: int) -> list[CircleAction]:

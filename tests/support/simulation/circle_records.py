@@ -16,7 +16,6 @@ from transport.circle_sync.exchange import Kept, Loaded
 from transport.circle_sync.frames import (
     MAX_PAYLOAD_BYTES,
     CircleSetState,
-    ModerationState,
 )
 from transport.circle_sync.sorted_names import SortedNames
 
@@ -57,13 +56,8 @@ class SimRecords:
 
     def state(self) -> CircleSetState:
         """Return how this device stands."""
-        statement, card, contribution, vote, moderation, *texts = (
-            self.sets[kind].summary for kind in ItemKind
-        )
-        sets = (statement, card, contribution, vote)
-        return CircleSetState(
-            sets, self.result, self.is_paused, ModerationState(moderation), *texts
-        )
+        sets = tuple(self.sets[kind].summary for kind in ItemKind)
+        return CircleSetState(sets, self.result, self.is_paused)
 
     def make(self, kind: ItemKind, size: int) -> ItemName:
         """Make an item of this device's member, which is durable then."""

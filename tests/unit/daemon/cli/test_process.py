@@ -193,7 +193,6 @@ def test_consent_is_typed_after_the_question(
     """What was typed while a command was busy answers no question."""
     names = {"id": "c" * 32, "name": "Mill", "alias": "Ada", "state": "active"}
     circle = {**names, "preset": "strict", "counts": {"members": 2}}
-    circle |= {"question": "", "description": ""}
     preview = {"text": "Bees", "week_of": MOMENT, "size": 9, "notice": "", "already": 0}
     daemon.answers["GET", "/v1/circles"] = ok({"items": [circle], "next": None})
     place = f"/v1/circles/{names['id']}"

@@ -3,12 +3,14 @@
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from pathlib import Path
+from unittest.mock import patch
 
 import msgspec
 import pytest
 
 from consensus.rule.parameters import Preset
 from crdt.circle_records.items import TEXT_KINDS, ItemKind, ItemName
+from crdt.errors import ConflictError
 from crdt.ids import CircleId, DeviceId, NodeKey
 from daemon.circles.members import open_sharing
 from daemon.circles.members.visit_pace import VisitPace
@@ -29,6 +31,8 @@ from tests.unit.relay.server.test_open_web import opened, publish
 from transport.circle_sync.frames import Listed
 from transport.circle_sync.reconciliation import opening_ranges
 from transport.circle_sync.sorted_names import SortedNames
+from transport.protocol import PROTOCOL
+from transport.relay import greeting
 from transport.relay.failures import RelayError
 from transport.relay.relay_address import parse_relay_address
 from transport.relay.sharing_messages import (
@@ -156,6 +160,24 @@ def test_a_receipt_holds_for_one_circle_sponsor_and_relay(tmp_path: Path) -> Non
         assert admission_by(keys, CircleId(bytes(32)), receipt) is None
     for code in ("", "zz", "ä", receipt[:32], receipt[:32] + "00" * 32, receipt + "00"):
         assert admission_by(keys, circle, code) is None
+
+
+@pytest.mark.parametrize(
+    ("ahead", "fix"), [(1, "on the relay"), (-1, "on this device")]
+)
+async def test_a_relay_of_another_version_is_named(tmp_path, dsn, asked, ahead, fix):
+    """`ahead` is by how much the device's protocol number exceeds the relay's."""
+    async with relay_at(tmp_path, dsn) as relay, homes(tmp_path, "ada") as (ada,):
+        circle = await opened(ada, relay, relay.code)
+        with patch.object(greeting, "PROTOCOL", PROTOCOL + ahead):
+            circle.check_relays()
+            await until(lambda: fix in circle.overview().fix)
+            assert not circle.sharing.has_everything
+            with pytest.raises(ConflictError, match=fix):
+                await opened(ada, relay, relay.code)
+
+        circle.check_relays()
+        await until(lambda: "version" not in circle.overview().cause)
 
 
 async def test_a_visit_costs_what_differs(

@@ -115,7 +115,7 @@ class Side:
     def state(self) -> CircleSetState:
         """How this side stands."""
         empty = NameSet().summary
-        sets = (empty, empty, self.names.summary, empty)
+        sets = (empty, empty, self.names.summary, *[empty] * 5)
         return CircleSetState(sets, None, is_paused=False)
 
     def answer(self, actions: list[CircleAction]) -> list[Send]:

@@ -32,6 +32,7 @@ from transport.circle_sync.frames import (
 from transport.circle_sync.session import CircleSession
 from transport.circle_sync.sorted_names import SortedNames
 from transport.link import LinkClosedError
+from transport.protocol import PROTOCOL
 
 A: Final = DeviceId(b"\1" * 16)
 B: Final = DeviceId(b"\2" * 16)
@@ -198,16 +199,17 @@ async def test_a_store_that_cannot_keep_ends_the_session(
 
 
 async def test_bytes_that_are_no_frame_end_the_session() -> None:
-    """Of what is not understood, only ignorable kinds are passed over."""
+    """Another protocol number tells which device is older."""
     for wrong, cause in (
-        (b"\x02\x90", CircleEnd.VERSION),
-        (b"\x01\x91\x08", CircleEnd.MALFORMED),
+        (bytes([PROTOCOL - 1, 0x90]), CircleEnd.PEER_OLDER),
+        (bytes([PROTOCOL + 1, 0x90]), CircleEnd.PEER_NEWER),
+        (bytes([PROTOCOL, 0x91, 8]), CircleEnd.MALFORMED),
     ):
         near, far = memory_pair(A, B)
         port = Port(SimRecords(1))
         task = asyncio.create_task(exchange(port, near, A).run())
-        hello = Hello((1, 1), CIRCLE, bytes(8), 1, "rc1", port.hello())
-        for frame in (encode(hello), b"\x01\x91\xcc\xc8", encode(Acknowledge(0, 0))):
+        hello = Hello(CIRCLE, bytes(8), 1, "rc1", port.hello())
+        for frame in (encode(hello), encode(Acknowledge(0, 0))):
             await far.send(frame)
         await far.send(wrong)
 

@@ -16,7 +16,6 @@ from transport.circle_sync.frames import (
     MAX_NAMES,
     MAX_PAYLOAD_BYTES,
     MAX_RANGES,
-    VERSION,
     Acknowledge,
     Announce,
     Bye,
@@ -35,11 +34,11 @@ from transport.circle_sync.frames import (
     decode,
     encode,
 )
-from transport.frame_codec import FIRST_IGNORABLE_KIND, UnknownVersionError
+from transport.protocol import PROTOCOL, OtherProtocolError
 
 EMPTY = SetSummary(0, bytes(32))
-STATE = CircleSetState((SetSummary(3, b"\1" * 32), EMPTY, EMPTY, EMPTY), None, False)  # noqa: FBT003
-HELLO = Hello((1, 1), CircleId(bytes(32)), bytes(8), 4, "rc1", STATE)
+STATE = CircleSetState((SetSummary(3, b"\1" * 32), *[EMPTY] * 7), None, is_paused=False)
+HELLO = Hello(CircleId(bytes(32)), bytes(8), 4, "rc1", STATE)
 FRAMES: list[CircleFrame] = [
     HELLO,
     StateChanged(msgspec.structs.replace(STATE, result=bytes(32), is_paused=True)),
@@ -63,35 +62,26 @@ FRAMES: list[CircleFrame] = [
 
 def raw(*elements: Any) -> bytes:
     """Return an array as a frame of this version."""
-    return bytes([VERSION]) + msgspec.msgpack.encode(elements)
+    return bytes([PROTOCOL]) + msgspec.msgpack.encode(elements)
 
 
 @pytest.mark.parametrize("frame", FRAMES, ids=lambda frame: type(frame).__name__)
 def test_a_frame_reads_back(frame: CircleFrame) -> None:
-    """Every frame decodes to itself, also with elements that a later version adds."""
-    elements = msgspec.msgpack.decode(encode(frame)[1:])
-
+    """Every frame decodes to itself."""
     assert decode(encode(frame)) == frame
-    assert decode(raw(*elements, *[None] * 3)) == frame
 
 
-@pytest.mark.parametrize("kind", [FIRST_IGNORABLE_KIND + 1, 255])
-def test_unknown_kinds_that_may_be_ignored_are(kind: int) -> None:
-    """A later version may add what an older one passes over."""
-    assert decode(raw(kind, None)) is None
-
-
-@pytest.mark.parametrize("kind", [8, FIRST_IGNORABLE_KIND - 1, 256, -1, "x", None])
-def test_other_unknown_kinds_are_refused(kind: object) -> None:
-    """What has to be understood, and what is no kind, ends the session."""
+@pytest.mark.parametrize("kind", [8, 65, 256, -1, "x", None])
+def test_unknown_kinds_are_refused(kind: object) -> None:
+    """So is what is no kind."""
     with pytest.raises(MalformedError):
         decode(raw(kind, 1))
 
 
 def test_another_version_is_told_apart() -> None:
     """The version is looked at before anything else."""
-    for encoded in (b"", b"\x00", bytes([VERSION + 1]) + encode(HELLO)[1:]):
-        with pytest.raises(UnknownVersionError):
+    for encoded in (b"\x00", bytes([PROTOCOL + 1]) + encode(HELLO)[1:]):
+        with pytest.raises(OtherProtocolError):
             decode(encoded)
 
 
@@ -122,6 +112,7 @@ def test_changed_frames_are_refused_or_valid(
         Compare(ItemKind.VOTE, 1, (Listed(b"", b"", 7, b""),)),
         Compare(ItemKind.VOTE, -1, ()),
         Acknowledge(-1, 0),
+        StateChanged(msgspec.structs.replace(STATE, sets=STATE.sets[:-1])),
         msgspec.structs.replace(HELLO, rule="x" * 33),
         msgspec.structs.replace(HELLO, circle=CircleId(bytes(16))),
     ],

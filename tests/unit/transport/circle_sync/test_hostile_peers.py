@@ -40,7 +40,7 @@ from transport.circle_sync.sending import WINDOW_BYTES
 from transport.circle_sync.session import HELLO_MS, REST_MS, TICK_MS
 from transport.link import GIVE_UP_MS, STALL_MS
 
-HELLO: Final = Hello((1, 1), CIRCLE, bytes(8), 1, "rc1", SimRecords(9).state())
+HELLO: Final = Hello(CIRCLE, bytes(8), 1, "rc1", SimRecords(9).state())
 
 
 @pytest.mark.parametrize(
@@ -50,12 +50,10 @@ HELLO: Final = Hello((1, 1), CIRCLE, bytes(8), 1, "rc1", SimRecords(9).state())
         ([HELLO, HELLO], CircleEnd.OUT_OF_PLACE),
         ([Bye(CircleFarewell.REMOVED)], CircleEnd.REMOVED_HERE),
         ([Bye(CircleFarewell.CLOSING)], CircleEnd.PEER_LEFT),
-        ([Bye(CircleFarewell.RESERVED)], CircleEnd.PEER_LEFT),
         (
             [msgspec.structs.replace(HELLO, circle=CircleId(bytes(32)))],
             CircleEnd.FOREIGN_CIRCLE,
         ),
-        ([msgspec.structs.replace(HELLO, versions=(2, 3))], CircleEnd.VERSION),
         ([HELLO, Acknowledge(1, 0)], CircleEnd.OVERACKNOWLEDGED),
         ([HELLO, Compare(ItemKind.VOTE, 1, ())], CircleEnd.OUT_OF_PLACE),
         ([HELLO, Compare(ItemKind.VOTE, 0, ())], CircleEnd.OUT_OF_PLACE),

@@ -17,7 +17,7 @@ from tests.support.circles.session_sides import (
     with_votes,
 )
 from tests.support.simulation.circle_records import SimRecords
-from transport.circle_sync.actions import Progress, Report, ResultsDiffer
+from transport.circle_sync.actions import ResultsDiffer
 from transport.circle_sync.frames import (
     Acknowledge,
     Announce,
@@ -26,7 +26,6 @@ from transport.circle_sync.frames import (
     Give,
     Hello,
     Listed,
-    ModerationState,
     Request,
     StateChanged,
 )
@@ -65,7 +64,7 @@ def test_what_is_made_is_given_at_once_and_acknowledged_once() -> None:
 def test_nothing_is_given_before_the_hello_was_heard() -> None:
     """What goes by the bulk channel does not overtake the Hello."""
     side = Side()
-    side.hear(Hello((1, 1), CIRCLE, bytes(8), 1, "rc1", SimRecords(9).state()))
+    side.hear(Hello(CIRCLE, bytes(8), 1, "rc1", SimRecords(9).state()))
     side.make(ItemKind.VOTE)
     assert said(side.actions, Give) == []
     assert len(said(side.hear(Acknowledge(0, 0)), Give)) == 1
@@ -202,7 +201,7 @@ def test_results_of_another_rule_are_not_compared() -> None:
     state = side.records.state()
     side.do(side.session.changed(state, ItemKind.VOTE, [], 0, is_own=True))
     there = msgspec.structs.replace(state, result=b"\2" * 32)
-    side.hear(Hello((1, 1), CIRCLE, bytes(8), 1, "rc2", there))
+    side.hear(Hello(CIRCLE, bytes(8), 1, "rc2", there))
     side.pass_time(1000)
 
     assert of(side.hear(StateChanged(there)), ResultsDiffer) == []
@@ -241,8 +240,7 @@ def test_a_new_member_makes_devices_look_again() -> None:
     payload, _ = payload_of(2, ItemKind.STATEMENT, [10])
     side.hear(Give(ItemKind.STATEMENT, payload))
     statements = side.records.state().sets[0]
-    _, card, contribution, vote = SimRecords(9).state().sets
-    sets = (statements, card, contribution, vote)
+    sets = (statements, *SimRecords(9).state().sets[1:])
     came = side.hear(StateChanged(CircleSetState(sets, None, is_paused=False)))
 
     assert said(came + side.pass_time(3000), Compare)[0].kind is ItemKind.VOTE
@@ -263,28 +261,6 @@ def test_after_a_pause_devices_look_again() -> None:
 
 
 @pytest.mark.parametrize(
-    "kind", [ItemKind.MODERATION, ItemKind.EXCERPT, ItemKind.WHOLE_NOTE]
-)
-def test_later_kinds_go_only_to_a_peer_that_announces_them(kind: ItemKind) -> None:
-    """Neither before its Hello nor to a release, for which the set counts as equal."""
-    there = SimRecords(9).state()
-    unknown = ("moderation", "excerpts", "whole_notes")[kind - ItemKind.MODERATION :]
-    released = msgspec.structs.replace(there, **dict.fromkeys(unknown))
-    for state in (there, released):
-        side = Side()
-        side.make(kind)
-        side.greet(state)
-        side.make(kind)
-        side.pass_time(5000)
-
-        frames = [*said(side.actions, Give), *said(side.actions, Compare)]
-        assert bool(frames) is (state is there)
-        news = [each.news for each in of(side.actions, Report)]
-        progress = [each for each in news if isinstance(each, Progress)]
-        assert progress[-1].is_equal is (state is not there)
-
-
-@pytest.mark.parametrize(
     ("anchor", "text"),
     [
         (ItemKind.CONTRIBUTION, ItemKind.EXCERPT),
@@ -297,7 +273,7 @@ def test_refused_texts_are_compared_again_when_their_anchors_are_equal(
     """A text that came before its post or excerpt does not wait for a backoff."""
     peer = SimRecords(9)
     side = Side()
-    side.make(text)
+    side.records.make(text, 1)
     post = side.records.make(anchor, 1)
     side.do(
         side.session.changed(side.records.state(), ItemKind.VOTE, [], 0, is_own=True)
@@ -319,23 +295,3 @@ def test_refused_texts_are_compared_again_when_their_anchors_are_equal(
     side.hear(StateChanged(peer.state()))
 
     assert comparisons(2) == [text]
-
-
-def test_results_with_hidden_texts_are_compared() -> None:
-    """But not with that of 0.5.0, which counts those texts."""
-    plain = SimRecords(9).state()
-    assert plain.moderation is not None
-    here, other = (
-        msgspec.structs.replace(
-            plain, moderation=ModerationState(plain.moderation.summary, result * 32)
-        )
-        for result in (b"a", b"b")
-    )
-    released = CircleSetState(plain.sets, b"b" * 32, is_paused=False)
-    for there, alarms in ((here, 0), (other, 1), (released, 0)):
-        side = Side()
-        side.greet(there)
-        side.now_ms += 1000
-        side.do(side.session.changed(here, ItemKind.VOTE, [], side.now_ms, is_own=True))
-
-        assert len(of(side.actions, ResultsDiffer)) == alarms

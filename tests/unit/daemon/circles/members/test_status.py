@@ -2,7 +2,13 @@
 
 import pytest
 
-from daemon.circles.members.status import CircleHealth, Facts, SessionHealth, health
+from daemon.circles.members.status import (
+    CircleHealth,
+    Facts,
+    RefusedDevice,
+    SessionHealth,
+    health,
+)
 from transport.circle_sync.actions import CircleEnd
 
 EQUAL = SessionHealth(
@@ -38,6 +44,10 @@ SILENT = SessionHealth(
         (Facts(sessions=(EQUAL,), is_disk_full=True), CircleHealth.STALLED),
         (Facts(sessions=(EQUAL,), do_results_differ=True), CircleHealth.STALLED),
         (Facts(last_end=CircleEnd.FLOODED), CircleHealth.STALLED),
+        (
+            Facts(sessions=(EQUAL,), refused=[RefusedDevice(None, is_older=True)]),
+            CircleHealth.STALLED,
+        ),
         (Facts(last_end=CircleEnd.PEER_LEFT), CircleHealth.ALONE),
         (Facts(sessions=(EQUAL,), is_paused=True), CircleHealth.PAUSED),
         (Facts(sessions=(EQUAL,), is_removed=True), CircleHealth.REMOVED),

@@ -147,6 +147,7 @@ def test_aliases_in_a_circle_end() -> None:
 
 
 def test_a_label_that_was_saved_as_it_is_gets_disarmed():
+    """It could be read as an inline field."""
     summary = replace(SUMMARY, label="std::vector")
     old = node(
         label=summary.label, metadata={**node().metadata, "label": summary.label}

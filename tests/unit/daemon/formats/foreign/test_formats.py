@@ -276,15 +276,17 @@ def test_a_file_without_end_is_refused(name):
         ('<span class="colored c-red">List<String></span>', "List<String>"),
         ("a &lt;b&gt; c", "a <b> c"),
         ("use <b> for bold, if a < b", "use <b> for bold, if a < b"),
-        ("Mend the roof\x0b\x00 before winter", "Mend the roof before winter"),
+        ("a\x0b\x00 b", "a b"),
         ("?a=1&copy=2", "?a=1&copy=2"),
     ],
 )
 def test_html_in_an_outline_becomes_readable(written, label):
     """What only looks like HTML stays."""
     text = quoteattr(written)
+    # In so short a file of ASCII alone, two NUL characters would suggest UTF-16.
+    head = "<opml><head><title>Töpfe</title></head>"
     read = Read(
-        "opml", f"<opml><body><outline text={text} _note={text}/></body></opml>"
+        "opml", f"{head}<body><outline text={text} _note={text}/></body></opml>"
     )
     (node,) = read.nodes.values()
 

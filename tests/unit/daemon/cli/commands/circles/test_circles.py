@@ -15,7 +15,9 @@ PATH = f"/v1/circles/{CIRCLE_ID}"
 @pytest.fixture
 def circle(daemon: FakeDaemon) -> FakeDaemon:
     """Give the fake daemon a circle with one consensus node."""
-    daemon.answers["GET", "/v1/circles"] = ok({"items": [CIRCLE], "next": None})
+    daemon.answers["GET", "/v1/circles"] = ok(
+        {"items": [CIRCLE], "next": None, "waiting": []}
+    )
     daemon.answers["GET", PATH] = ok(CIRCLE)
     daemon.answers["GET", f"{PATH}/preview/mill"] = ok(PREVIEW)
     daemon.answers["PUT", f"{PATH}/contributions/mill"] = ok({"notice": ""})
@@ -37,14 +39,17 @@ def test_founding(daemon: FakeDaemon, command_line: CommandLine) -> None:
     shown = command_line.run("circle", "found", "Mill town", "--as", "ada")
 
     assert shown.stdout == "Created Mill town. You are member-a1a1 in it.\n"
-    wanted = {"name": "Mill town", "alias": "ada", "open_at": None}
+    wanted = {"name": "Mill town", "alias": "ada", "open_at": None, "preset": None}
+    wanted |= {"on_map": False, "guests": False, "question": "", "description": ""}
     assert sent(daemon) == ("POST", "/v1/circles", wanted)
 
 
 def test_inviting(circle: FakeDaemon, command_line: CommandLine) -> None:
     """The ticket alone is on the standard output; how it is meant stands beside it."""
     ticket = {"ticket": "fractality-circle-abc", "expires_at": "2026-01-02T03:04:05Z"}
-    circle.answers["POST", f"{PATH}/invites"] = ok(ticket | {"uses": 2}, 201)
+    circle.answers["POST", f"{PATH}/invites"] = ok(
+        ticket | {"uses": 2, "anywhere": True}, 201
+    )
 
     shown = command_line.run("circle", "invite", "--uses", "2", "--valid", "12h")
 
@@ -175,7 +180,9 @@ def test_status_and_why(daemon: FakeDaemon, command_line: CommandLine) -> None:
     cause = "two members hold the same and see another result"
     troubled = CIRCLE | {"cause": cause, "fix": "Report it.", "in_step": False}
     daemon.answers["GET", "/v1/status"] = ok(STATUS | {"circles": [troubled]})
-    daemon.answers["GET", "/v1/devices"] = ok({"items": [], "next": None})
+    daemon.answers["GET", "/v1/devices"] = ok(
+        {"items": [], "next": None, "waiting": []}
+    )
 
     shown = command_line.run("status")
     assert cause in shown.stdout
@@ -188,13 +195,17 @@ def test_status_and_why(daemon: FakeDaemon, command_line: CommandLine) -> None:
 
 def test_which_circle(daemon: FakeDaemon, command_line: CommandLine) -> None:
     """Without any, with several or with an unknown one, it says what to do."""
-    daemon.answers["GET", "/v1/circles"] = ok({"items": [], "next": None})
+    daemon.answers["GET", "/v1/circles"] = ok(
+        {"items": [], "next": None, "waiting": []}
+    )
     none = command_line.run("consensus")
     assert none.exit_code == 5
     assert "circle found" in none.stderr
 
     former = CIRCLE | {"state": "removed"}
-    daemon.answers["GET", "/v1/circles"] = ok({"items": [former], "next": None})
+    daemon.answers["GET", "/v1/circles"] = ok(
+        {"items": [former], "next": None, "waiting": []}
+    )
     gone = command_line.run("consensus")
     assert gone.exit_code == 5
     assert "former circles" in gone.stderr
@@ -207,7 +218,7 @@ def test_which_circle(daemon: FakeDaemon, command_line: CommandLine) -> None:
     assert command_line.run("consensus", "--circle", "Third").exit_code == 5
 
     left = {"items": [CIRCLE, other | {"state": "left"}], "next": None}
-    daemon.answers["GET", "/v1/circles"] = ok(left)
+    daemon.answers["GET", "/v1/circles"] = ok(left | {"waiting": []})
     nothing: dict[str, Any] = {"items": [], "next": None, "result_hash": ""}
     daemon.answers["GET", f"{PATH}/consensus"] = ok(nothing)
     assert "three people" in command_line.run("consensus").stdout
