@@ -2014,6 +2014,10 @@ export const en = {
     tooLarge: "This is too large for the phone: files can have 32 MiB, texts 4 MiB. Use your computer.",
     noRoom: "The phone could not store this. Is its storage full?",
     lost: (name: string) => `Lost on the phone: ${name}`,
+    update: {
+      app: "Update this app: close it, and open it again. Your changes wait here.",
+      computer: "Update Fractality on your computer. Your changes wait here.",
+    },
     ways: { trying: "Connecting.", offline: "Offline.", door: "Connected directly.", relay: "Connected through your relay." },
     age: (when: string) => `Notes as of ${when}.`,
     noNotes: "No offline notes yet.",
