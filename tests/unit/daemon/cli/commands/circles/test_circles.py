@@ -22,7 +22,7 @@ def circle(daemon: FakeDaemon) -> FakeDaemon:
     daemon.answers["GET", f"{PATH}/preview/mill"] = ok(PREVIEW)
     daemon.answers["PUT", f"{PATH}/contributions/mill"] = ok({"notice": ""})
     listed = {"items": [NODE], "next": None, "result_hash": "00"}
-    daemon.answers["GET", f"{PATH}/consensus"] = ok(listed)
+    daemon.answers["GET", f"{PATH}/consensus"] = ok(listed | {"waiting": []})
     return daemon
 
 
@@ -170,7 +170,7 @@ def test_how_a_circle_stands(
 ) -> None:
     """Each state is told in a few words."""
     listed = {"items": [CIRCLE | changes], "next": None}
-    daemon.answers["GET", "/v1/circles"] = ok(listed)
+    daemon.answers["GET", "/v1/circles"] = ok(listed | {"waiting": []})
 
     assert command_line.run("circle", "list").stdout.rstrip().endswith(expected)
 
