@@ -160,7 +160,9 @@ class FakeDaemon:
                 return ok({"items": self._edges(request.query), "next": None})
             case ["POST", "batch"]:
                 return self._batch(request.content)
-            case ["GET", "files"]:
+            case ["GET", "recovery-phrase"]:
+                return ok({"confirmed": True})
+            case ["GET", "files"] | ["GET", "attention"] | ["GET", "phones", "hosts"]:
                 return ok({"items": [], "next": None})
             case ["GET", "path"]:
                 ends = [self.nodes[request.query[end]] for end in ("from", "to")]

@@ -5,8 +5,6 @@ import pytest
 
 from daemon.notes.moving.obsidian import (
     TEMPLATES_FILE,
-    DailySettings,
-    VaultSettings,
     read_settings,
 )
 from daemon.notes.templates import template_name
@@ -31,11 +29,10 @@ def test_templates_are_in_their_folder(
 
 
 def test_settings_of_templates_add_only_their_own_fields() -> None:
-    """Older devices ignore those fields, and find the others as they read them."""
+    """A broken file is listed, and a folder outside the vault is ignored."""
     content = b'{"folder": "/Forms/", "dateFormat": "D.M.", "timeFormat": 3}'
     found = msgspec.to_builtins(read_settings({TEMPLATES_FILE: content}))
     assert found == {"templates": "Forms", "date_format": "D.M.", "daily_plugin": {}}
-    for broken in (b"[", b'{"folder": "../Forms"}'):
-        assert read_settings({TEMPLATES_FILE: broken}) == VaultSettings(
-            daily_plugin=DailySettings()
-        )
+    assert read_settings({TEMPLATES_FILE: b"["}).unusable == (TEMPLATES_FILE,)
+    outside = read_settings({TEMPLATES_FILE: b'{"folder": "../Forms"}'})
+    assert outside == VaultSettings(daily_plugin=DailySettings())
