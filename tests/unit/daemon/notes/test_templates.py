@@ -5,6 +5,8 @@ import pytest
 
 from daemon.notes.moving.obsidian import (
     TEMPLATES_FILE,
+    DailySettings,
+    VaultSettings,
     read_settings,
 )
 from daemon.notes.templates import template_name
