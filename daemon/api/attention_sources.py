@@ -4,6 +4,7 @@ from collections.abc import AsyncIterator, Iterator
 from typing import Final
 
 from crdt.graph.origin import item_in
+from daemon.access.phone_server.server import PhoneServer
 from daemon.api.access.program_folders import lost_folders
 from daemon.api.service import ScopedService
 from daemon.core.home.paused_parts import paused_part
@@ -11,6 +12,7 @@ from daemon.notes.folders.report import UNWATCHED, NotesFolderReport
 from daemon.sync.devices.file_status import explain_files
 from daemon.sync.devices.status import Removed, SyncPaused
 from daemon.sync.devices.status_messages import (
+    UPDATE_HERE,
     explain,
     explain_ignored_removal,
     explain_removal,
@@ -20,6 +22,8 @@ from daemon.system.attention import Attention, AttentionKind, AttentionLevel
 from daemon.system.backups.backups import OLD_DAYS, backup_age
 from daemon.system.finding import CheckFailedError
 from fractality_client.messages import Message, join_messages
+from transport.containment import recent_faults
+from transport.space_sync.actions import EndCause
 
 _AWAITS_MEMBER: Final = Message(
     "attention.awaits_member",
@@ -29,6 +33,11 @@ _SYNCING: Final = Message("attention.syncing", "changes are on their way")
 _FILES_APART: Final = Message(
     "attention.files_apart.fix",
     "Let both devices sync again. Files above 64 MiB need both online together.",
+)
+_UPDATE_PHONE: Final = Message(
+    "attention.update_phone.fix",
+    "Close the app on that phone, and open it again. If that does not help, update the"
+    " site or relay that serves the app. The phone keeps its changes until then.",
 )
 _MOST_CONFLICTS: Final = 100
 
@@ -120,6 +129,29 @@ async def conflict_attention(service: ScopedService) -> list[Attention]:
     return [
         Attention("notice", "conflict", name, cause, fix) for name in names.values()
     ]
+
+
+def phone_attention(phones: PhoneServer) -> Iterator[Attention]:
+    """Yield a problem for each phone that was refused for its protocol number."""
+    for name, is_older in phones.refused():
+        cause = EndCause.PEER_OLDER if is_older else EndCause.PEER_NEWER
+        fix = _UPDATE_PHONE if is_older else UPDATE_HERE
+        yield Attention("problem", "upgrade", name, cause, fix)
+
+
+def fault_attention() -> Iterator[Attention]:
+    """Yield a notice if unexpected errors have ended connections or transfers."""
+    if faults := recent_faults():
+        cause = Message(
+            "attention.fault",
+            "an internal error ({errors}) has ended a connection or a transfer",
+            errors=", ".join(faults),
+        )
+        fix = Message(
+            "attention.fault.fix",
+            "It is tried again. This is a bug: please report it, with the log.",
+        )
+        yield Attention("notice", "space", "", cause, fix)
 
 
 def _devices(service: ScopedService) -> Iterator[Attention]:

@@ -7,7 +7,7 @@ pieces to request from which device; this module performs the requests.
 import asyncio
 import logging
 from collections import Counter
-from collections.abc import Awaitable, Callable, Iterable, Sequence
+from collections.abc import Awaitable, Callable, Coroutine, Iterable, Sequence
 from contextlib import AsyncExitStack, suppress
 from functools import partial
 from hmac import compare_digest
@@ -34,6 +34,7 @@ from daemon.core.clocks import Clocks
 from daemon.sync.connections.mesh_listener import MeshListener
 from fractality_client.messages import Message
 from transport.addresses import Address
+from transport.containment import ContainedTasks
 from transport.dialing.endpoint import Stream
 from transport.file_sync.fetching import (
     RUN,
@@ -52,7 +53,6 @@ from transport.file_sync.frames import (
     FilesDropped,
     FilesHeld,
     HashesGiven,
-    HashesOffered,
     HashesWanted,
     PieceGiven,
     PiecesWanted,
@@ -61,8 +61,9 @@ from transport.file_sync.frames import (
     encode,
 )
 from transport.file_sync.piece_tree import PIECE_BYTES
-from transport.lifetime import RunningPart
+from transport.lifetime import RunningPart, run_with
 from transport.link import LinkClosedError
+from transport.space_sync.actions import EndCause
 from transport.space_sync.frames import FileNews, FilePiece, SideFrame
 
 logger = logging.getLogger(__name__)
@@ -102,8 +103,8 @@ class FilePeers(Protocol):
     def addresses(self, peer: DeviceId, /) -> Sequence[Address]:
         """Return the addresses at which a device may be reached directly."""
 
-    def break_off(self, peer: DeviceId, /) -> None:
-        """End the session with a device that breaks the rules."""
+    def break_off(self, peer: DeviceId, cause: EndCause, /) -> None:
+        """End the session with a device, which is then dialled again."""
 
 
 class FileExchange(RunningPart, MeshListener):
@@ -159,13 +160,13 @@ class FileExchange(RunningPart, MeshListener):
         self._untold: list[FileHash] = []
         self._moved = asyncio.Event()
         self._active_ms = self._now()
-        self._tasks = asyncio.TaskGroup()
+        self._tasks = ContainedTasks("the transfer of an attachment")
 
     async def _start(self, parts: AsyncExitStack) -> None:
         """Start the timer task. Partly fetched files stay for the next start."""
         await parts.enter_async_context(self._tasks)
         parts.callback(self._leave_all)
-        parts.callback(self._tasks.create_task(self._keep_time()).cancel)
+        await run_with(parts, self._keep_time())
 
     def _leave_all(self) -> None:
         for peer in list(self._giving):
@@ -265,7 +266,7 @@ class FileExchange(RunningPart, MeshListener):
             partial(self._give, peer),
             lambda file: self._tell(peer, FilesDropped((file,))),
         )
-        self._giving[peer] = giving, self._tasks.create_task(giving.run())
+        self._giving[peer] = giving, self._run_for(peer, giving.run())
 
     def relay_linked(
         self, relay: DeviceId, ask: Callable[[PiecesWanted], None]
@@ -310,13 +311,12 @@ class FileExchange(RunningPart, MeshListener):
         if not self._has_begun:
             return
         self._told.add(peer)
-        self._tasks.create_task(self._tell_all(peer))
+        self._run_for(peer, self._tell_all(peer))
 
     async def _tell_all(self, peer: DeviceId) -> None:
         """Send a device the list of local files, in batches to avoid congestion."""
         held = tuple(self._local_files.held)
         with suppress(LinkClosedError):
-            self._tell(peer, HashesOffered())
             for start in range(0, max(1, len(held)), MAX_TOLD):
                 some = held[start : start + MAX_TOLD]
                 self._tell(peer, FilesHeld(some, start == 0, self._keeps_all))
@@ -350,7 +350,7 @@ class FileExchange(RunningPart, MeshListener):
         try:
             self._perform(self._answer(peer, _decoded(frame)))
         except PeerError:
-            self._peers.break_off(peer)
+            self._peers.break_off(peer, EndCause.MALFORMED)
 
     def _answer(self, peer: DeviceId, said: FileFrame) -> Iterable[FetchAction]:
         match said:
@@ -362,10 +362,8 @@ class FileExchange(RunningPart, MeshListener):
                 return self._fetching.told_dropped(peer, said, self._now())
             case PiecesWanted():
                 self._giving[peer][0].ask(said)
-            case HashesOffered():
-                self._hashes.givers.add(peer)
             case HashesWanted():
-                self._tasks.create_task(self._hashes.serve(peer, said))
+                self._run_for(peer, self._hashes.serve(peer, said))
             case HashesGiven():
                 self._hashes.given(peer, said)
             case PieceGiven():
@@ -386,16 +384,25 @@ class FileExchange(RunningPart, MeshListener):
                 case Ask(peer, wanted):
                     self._tell(peer, wanted)
                     if wanted.count == RUN and peer not in self._taking_pipes:
-                        taking = self._tasks.create_task(self._take_by_pipe(peer))
+                        taking = self._run_for(peer, self._take_by_pipe(peer))
                         self._taking_pipes[peer] = taking
                 case Prepare(file):
-                    self._tasks.create_task(self._prepare(file))
+                    retry = partial(self._prepare_later, file)
+                    self._tasks.create_task(self._prepare(file), retry)
                 case Suspend(unheld):
                     self._tasks.create_task(self._suspend(unheld))
                 case Store():
-                    self._tasks.create_task(self._store(action))
+                    retry = partial(self._store_later, action)
+                    self._tasks.create_task(self._store(action), retry)
         if self._fetching.is_busy:
             self._is_due.set()
+
+    def _run_for(
+        self, peer: DeviceId, job: Coroutine[None, None, None]
+    ) -> asyncio.Task[None]:
+        """Run a job of a connection. If it fails, a new connection begins anew."""
+        end = partial(self._peers.break_off, peer, EndCause.FAILED)
+        return self._tasks.create_task(job, end)
 
     async def _suspend(self, file: FileHash) -> None:
         await self._local_files.run(lambda store: store.pause(file))
@@ -405,21 +412,24 @@ class FileExchange(RunningPart, MeshListener):
             kept = await self._stored_pieces(file)
         except StoreError as error:
             logger.warning("could not download an attachment: %s", type(error).__name__)
-            self._fetching.forget(file.hash)
-            self._fetching.prepared(file.hash, (), self._now())
-            self._postpone(file)
+            self._prepare_later(file)
             return
         self._perform(self._fetching.prepared(file.hash, kept, self._now()))
         await self._finish_whole(file)
         self._wake_readers()
 
+    def _prepare_later(self, file: WantedFile) -> None:
+        self._fetching.forget(file.hash)
+        self._fetching.prepared(file.hash, (), self._now())
+        self._postpone(file)
+
     async def _stored_pieces(self, file: WantedFile) -> list[int]:
         """Open a download, with the pieces that the file's former version has too."""
         former = hashes = None
-        if self._former and self._hashes.givers and file.size > PIECE_BYTES:
+        if self._former and self._giving and file.size > PIECE_BYTES:
             former = await self._former(file.hash)
         if former is not None:
-            holders = self.copies.holders(file.hash, self._hashes.givers)
+            holders = self.copies.holders(file.hash, self._giving.keys())
             hashes = await self._hashes.fetch(file, sorted(holders))
         if not self._fetching.is_wanted(file.hash):
             return []
@@ -445,6 +455,10 @@ class FileExchange(RunningPart, MeshListener):
             self._perform(self._fetching.stored(peer, piece, self._now()))
             await self._finish_whole(file)
         self._wake_readers()
+
+    def _store_later(self, action: Store) -> None:
+        self._fetching.full(action.peer, action.piece, self._now())
+        self._postpone(action.file)
 
     async def _finish_whole(self, file: WantedFile) -> None:
         """Finalise a file if all its pieces have arrived."""

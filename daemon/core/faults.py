@@ -1,13 +1,13 @@
 """Describes errors: the wrong field for a client, the place in the code for a log."""
 
 import re
-import traceback
 from typing import Final
 
 import msgspec
 
 from crdt.errors import FractalityError, InvalidError, RefusedError, decoder_message
 from fractality_client.messages import Message
+from transport.containment import places as places  # a re-export
 
 _PLACE: Final = re.compile(r" - at `(?:key in )?\$\.?([^`]*)`$")
 _NAMED: Final = re.compile(r"field `([^`]+)`")
@@ -34,15 +34,6 @@ def decoding_fault(error: Exception) -> RefusedError:
     return InvalidError(
         field or "document", decoder_message(text[: place.start()] if place else text)
     )
-
-
-def places(error: BaseException) -> str:
-    """Return the type and traceback of an error, for the log.
-
-    Its text is left out, because it may quote what a person wrote.
-    """
-    trace = "".join(traceback.format_tb(error.__traceback__))
-    return f"{type(error).__name__}:\n{trace}"
 
 
 def logged(error: Exception) -> str:

@@ -22,7 +22,7 @@ from daemon.api.service import Service
 from daemon.core.home.config import Config, ConfigError, load_config
 from daemon.core.home.home import has_store, home_token_check, locked
 from daemon.core.home.home_exchange import install_joined_device
-from daemon.core.home.upgrade import upgrade_home
+from daemon.core.home.migrations.upgrade import upgrade_home
 from daemon.core.version import VERSION
 from daemon.core.writer.owner import Owner
 from daemon.embeddings.model_choice import ModelChoice
@@ -62,6 +62,7 @@ from daemon.wiring.store import (
     open_store,
 )
 from fractality_client.messages import Message
+from transport.containment import keeping_faults
 from transport.lifetime import run_with
 
 
@@ -83,6 +84,7 @@ async def open_daemon(start: DaemonStart) -> AsyncIterator[Service]:
         spaces, coordinator, nearby_deps(internet), start.clocks.wall_ms
     )
     async with AsyncExitStack() as parts:
+        parts.enter_context(keeping_faults())
         store = await open_store(parts, start, common, None)
         await parts.enter_async_context(internet)
         personal = await _open_service(store, spaces, joiner, coordinator)

@@ -21,6 +21,7 @@ import msgspec
 from crdt.errors import FractalityError, MalformedError
 from fractality_client import platform
 from transport.addresses import Address, Reach
+from transport.containment import ContainedTasks, report_fault
 from transport.dialing.http_messages import (
     END_OF_HEAD,
     MAX_HEAD_BYTES,
@@ -90,22 +91,20 @@ class Endpoint(RunningPart):
         handlers: Mapping[str, Handler],
         *,
         streams: Mapping[str, Callable[[bytes], Stream | None]] | None = None,
-        failed: Callable[[Exception], None] = lambda error: None,
     ) -> None:
         """`port` is a port as for `bind_port`, or what that returned.
 
         `handlers` are by request name. `streams` take the body of a request; if they
-        return a `Stream`, it gets the connection. `failed` receives the exceptions of
-        handlers; the sender gets an empty 404.
+        return a `Stream`, it gets the connection. If a handler fails, the sender gets
+        an empty 404.
         """
         self._asked = port
         self._handlers = handlers
         self._streams = streams or {}
-        self._failed = failed
         self._rates: TokenBuckets[str] = TokenBuckets(BURST, PER_SECOND)
         self._serving: dict[asyncio.Task[None], _Connection] = {}
         """The open connections, oldest first."""
-        self._tasks = asyncio.TaskGroup()
+        self._tasks = ContainedTasks("a connection to the peer port")
 
     async def _start(self, parts: AsyncExitStack) -> None:
         """Bind the port, or raise `PortInUseError`."""
@@ -190,10 +189,10 @@ class Endpoint(RunningPart):
         try:
             async with asyncio.timeout(HANDLE_SECONDS):
                 return await handler(body, address)
-        except TimeoutError:
+        except (TimeoutError, FractalityError):
             return None
         except Exception as error:  # noqa: BLE001 - a stranger's bytes end no service
-            self._failed(error)
+            report_fault("a request to the peer port", error)
             return None
 
 

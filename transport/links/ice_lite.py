@@ -22,6 +22,7 @@ from cryptography import x509
 from cryptography.hazmat.primitives.asymmetric import ec
 from cryptography.hazmat.primitives.hashes import SHA256
 
+from transport.containment import ContainedTasks
 from transport.lifetime import RunningPart
 from transport.link import LinkEnd, UnconnectedError
 from transport.links.chunks import Channel
@@ -156,7 +157,7 @@ class IceLiteListener(RunningPart):
         self._visitors = visitors
         self._may_knock = may_knock
         self._certificate = public_certificate()
-        self._tasks = asyncio.TaskGroup()
+        self._tasks = ContainedTasks("a phone's connection")
         self._calls: dict[str, _Call] = {}
         """Connections by the browser's certificate hash, sent as our ICE user name."""
         self._sources: dict[_Source, _Call] = {}

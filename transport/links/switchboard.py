@@ -29,6 +29,7 @@ from crdt.errors import ForgedError, FractalityError, PeerError
 from crdt.ids import DeviceId
 from crdt.keys.identity import Identity
 from fractality_client import platform
+from transport.containment import ContainedTasks
 from transport.link import Link, UnconnectedError
 from transport.links.admission import OfferAdmission, our_offer_wins
 from transport.links.chunked_link import ChunkedLink
@@ -152,7 +153,7 @@ class Switchboard:
         self._answering: dict[DeviceId, RtcConnection] = {}
         self._accepted: asyncio.Queue[Link] = asyncio.Queue(MAX_WAITING_LINKS)
         self._connections: WeakSet[RtcConnection] = WeakSet()
-        self._tasks = asyncio.TaskGroup()
+        self._tasks = ContainedTasks("a WebRTC connection")
         self._is_closed = False
 
     async def __aenter__(self) -> Self:
@@ -299,7 +300,8 @@ class Switchboard:
         answer = seal_answer(
             self.me, offer, connection.description(), nonce=os.urandom(SESSION_BYTES)
         )
-        self._tasks.create_task(self._complete(connection, offer, answer.hash))
+        completing = self._complete(connection, offer, answer.hash)
+        self._tasks.create_task(completing, connection.abort)
         return answer.encoded
 
     async def accept(self) -> Link:

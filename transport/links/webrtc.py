@@ -26,6 +26,7 @@ from aiortc.rtcicetransport import (
 )
 from aiortc.rtcsctptransport import RTCSctpCapabilities
 
+from transport.containment import ContainedTasks
 from transport.link import LinkEnd, UnconnectedError
 from transport.links.chunks import MAX_MESSAGE_BYTES, Channel
 from transport.links.description import (
@@ -82,7 +83,7 @@ class RtcConnection:
         self,
         certificate: Certificate,
         servers: IceServers,
-        tasks: asyncio.TaskGroup,
+        tasks: ContainedTasks,
         *,
         is_offerer: bool,
         turn_transport: str | None = None,

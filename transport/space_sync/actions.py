@@ -169,6 +169,7 @@ class EndCause(MessageEnum):
     DISK_FULL_THERE = Message(
         "session_end.disk_full_there", "the disk of the other device is full"
     )
+    FAILED = Message("session_end.failed", "an internal error on this device")
     STORE_FAILED = Message(
         "session_end.store_failed",
         "the store of this device could not be read or written",

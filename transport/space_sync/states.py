@@ -112,6 +112,7 @@ TRANSITIONS: Final[Mapping[tuple[State, Cue], State]] = {
 
 FAREWELLS: Final = {
     EndCause.STOPPED: Farewell.CLOSING,
+    EndCause.FAILED: Farewell.CLOSING,
     EndCause.FOREIGN_SPACE: Farewell.FOREIGN_SPACE,
     EndCause.PEER_OLDER: Farewell.VERSION,
     EndCause.PEER_NEWER: Farewell.VERSION,

@@ -26,19 +26,20 @@ from daemon.access.browsers import browser_name
 from daemon.access.phone_server.app_hosts import apps_at
 from daemon.access.phone_server.invitation import LIFE_MS, PhoneInvitation
 from daemon.core.clocks import Clocks
-from daemon.core.faults import logged
 from daemon.sync.connections.mesh_listener import MeshListener
 from daemon.sync.devices.mesh import Mesh
 from daemon.sync.store_and_forward.box_client import reaching_as
 from daemon.sync.store_and_forward.visits import Visits
 from fractality_client.messages import Message
 from transport.addresses import Address
+from transport.containment import report_fault
 from transport.dialing.endpoint import network_of
 from transport.discovery.local_addresses import local_addresses
 from transport.lifetime import run_with
 from transport.links.switchboard import load_webrtc
-from transport.phones.frames import PhoneStanding
+from transport.phones.frames import PhoneProof, PhoneStanding
 from transport.phones.sealing import CODE_BYTES, ice_password, new_code
+from transport.protocol import PROTOCOL
 from transport.rate_limit import TokenBuckets
 from transport.relay.allowances import ACCOUNT_BYTES, SpaceDevice
 from transport.relay.relay_address import RelayAddress
@@ -89,6 +90,8 @@ class PhoneServer(MeshListener):
         self._is_due = asyncio.Event()
         self._connections: set[PhoneConnection] = set()
         self._boxes: dict[tuple[str, bool, RelayAddress], asyncio.Task[None]] = {}
+        self._last_proofs: dict[bytes, PhoneProof] = {}
+        """The last proof of each phone or invitation, by its secret."""
         self._phones.on_change = self.check_now
 
     @asynccontextmanager
@@ -110,6 +113,20 @@ class PhoneServer(MeshListener):
         near = [Address(str(ip), self._port) for ip in local_addresses()]
         near = near or [Address("127.0.0.1", self._port)]
         return [str(x) for x in (near[0], self._mesh.outer.listener, *near[1:]) if x]
+
+    def refused(self) -> list[tuple[str, bool]]:
+        """Return each phone with another protocol number: its name, and whether it is
+        the older side.
+        """
+        return [
+            (
+                seat.name if isinstance(seat, Phone) else browser_name(proof.agent),
+                proof.protocol < PROTOCOL,
+            )
+            for seat in self._seats()
+            if (proof := self._last_proofs.get(seat.secret))
+            and _is_refused(seat, proof)
+        ]
 
     async def apps_at_relays(self) -> list[str]:
         """Return where the relays of the person's space serve the app."""
@@ -136,6 +153,7 @@ class PhoneServer(MeshListener):
 
     def cancel(self) -> None:
         """Cancel the current invitation, if any."""
+        self._last_proofs.pop(self.invitation.secret, None)
         self.invitation.ending = self.invitation.ending or "over"
         self.check_now()
 
@@ -186,11 +204,14 @@ class PhoneServer(MeshListener):
             return False
         return True
 
-    def _visitors(self) -> dict[str, "Visitor"]:
+    def _seats(self) -> list[Phone | PhoneInvitation]:
         seats: list[Phone | PhoneInvitation] = [*self._phones.known.values()]
         if self.invitation.state(self._clocks.wall_ms()) == "open":
             seats.append(self.invitation)
-        return {ice_password(x.secret): partial(self._serve, x) for x in seats}
+        return seats
+
+    def _visitors(self) -> dict[str, "Visitor"]:
+        return {ice_password(x.secret): partial(self._serve, x) for x in self._seats()}
 
     async def _serve(
         self, seat: Phone | PhoneInvitation, socket: "MessageSocket"
@@ -202,16 +223,21 @@ class PhoneServer(MeshListener):
         try:
             connection = await PhoneConnection.accept(socket, seat.secret, fresh)
             self._connections.add(connection)
-            if isinstance(seat, PhoneInvitation):
+            if isinstance(seat, Phone) and connection.proof.key != seat.key:
+                return
+            self._last_proofs[seat.secret] = connection.proof
+            if _is_refused(seat, connection.proof):
+                await connection.refuse()
+            elif isinstance(seat, PhoneInvitation):
                 await self._ask(seat, connection)
-            elif connection.proof.key == seat.key:
+            else:
                 async with api_as(self._api_port, self._phones.token(seat)) as api:
                     standing = partial(self._standing, seat)
                     await connection.serve(standing, None if seat.is_ended else api)
         except (OSError, PeerError):
             pass
         except Exception as error:  # noqa: BLE001  # it ends only this link
-            logger.warning("phone connection failed: %s", logged(error))
+            report_fault("a phone's connection", error)
         finally:
             self._connections -= {connection}
 
@@ -282,10 +308,13 @@ class PhoneServer(MeshListener):
                 api_as(self._api_port, token), partial(self._serve, phone)
             )
 
-        try:
-            await Visits("polling a phone's mailbox", pauses=_PAUSES).succeed(visit)
-        except Exception as error:  # noqa: BLE001  # the phone has its other ways
-            logger.warning("polling a phone's mailbox was aborted: %s", logged(error))
+        await Visits("polling a phone's mailbox", pauses=_PAUSES).succeed(visit)
+
+
+def _is_refused(seat: Phone | PhoneInvitation, proof: PhoneProof) -> bool:
+    # A phone that was signed out must hear that in any version: it erases its notes.
+    is_ended = isinstance(seat, Phone) and seat.is_ended
+    return proof.protocol != PROTOCOL and not is_ended
 
 
 def _load() -> None:

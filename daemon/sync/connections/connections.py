@@ -8,15 +8,14 @@ Rules of this file:
 """
 
 import asyncio
-import logging
 from collections.abc import Awaitable, Callable, Container, Iterable, Sequence
 from contextlib import AsyncExitStack
 from typing import TypeAlias, assert_never
 
 from crdt.ids import DeviceId
-from daemon.core.faults import places
 from daemon.sync.connections.calling import Reached
 from transport.addresses import Address
+from transport.containment import contained, report_fault
 from transport.dialing.policy import (
     AbandonDial,
     Dial,
@@ -29,8 +28,6 @@ from transport.dialing.reasons import FailedDial, FailureCause, Linked, Reason
 from transport.lifetime import RunningPart
 from transport.link import Link, LinkKind
 from transport.waiting import wait_at_most
-
-logger = logging.getLogger(__name__)
 
 Caller: TypeAlias = Callable[
     [DeviceId, Sequence[DialStep]], Awaitable[Reached | FailedDial | None]
@@ -174,7 +171,7 @@ class Connections(RunningPart):
         try:
             outcome = await self._call(dial.peer, dial.steps)
         except Exception as error:  # noqa: BLE001  # a dial that fails is tried again
-            logger.error("connection attempt failed: %s", places(error))  # noqa: TRY400  # no content
+            report_fault("a connection attempt", error)
             outcome = FailedDial(FailureCause.UNANSWERED)
         self._dials.pop((dial.peer, dial.attempt), None)
         if isinstance(outcome, FailedDial):
@@ -207,9 +204,8 @@ class Connections(RunningPart):
 
     async def _hold(self, link: Link) -> None:
         try:
-            await self._converse(link)
-        except Exception as error:  # noqa: BLE001  # ends this link only; it is made anew
-            logger.error("connection failed: %s", places(error))  # noqa: TRY400  # no content
+            with contained("a connection"):
+                await self._converse(link)
         finally:
             links = self._open[link.peer]
             del links[link]

@@ -17,6 +17,7 @@ from crdt.errors import FractalityError
 from crdt.store.private_files import write_private
 from daemon.core.home.config import Config, change_settings
 from daemon.core.home.home import NTFY_QUOTA_NAME
+from daemon.sync.store_and_forward.visits import Visits
 from transport.addresses import parse_address
 from transport.lifetime import RunningPart
 from transport.links.ice_servers import StunServer, TurnServer, parse_turn_server
@@ -173,7 +174,8 @@ class Internet(RunningPart):
                 wall_ms=self.wall_ms,
                 save_quota=self._save_quotas,
             )
-            self._running[client] = self._tasks.create_task(client.run())
+            listening = Visits("a connection to an ntfy server").succeed(client.run)
+            self._running[client] = self._tasks.create_task(listening)
 
     async def _save_quotas(self) -> None:
         async def save(path: Path) -> None:

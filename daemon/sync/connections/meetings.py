@@ -21,8 +21,6 @@ ENTERING_SECONDS: Final = 2.0
 """How long a dial waits for a rendezvous that is still being joined."""
 PAUSES: Final = (1.0, 30.0)
 """The first and the longest pause before a relay is tried again, in seconds."""
-OLD_RELAY_SECONDS: Final = 1800.0
-"""A relay without rendezvous support is retried after this time."""
 
 EnterMeeting: TypeAlias = Callable[[], Awaitable[EnteredMeeting]]
 """Joins a rendezvous, or raises `RelayError`."""
@@ -135,8 +133,6 @@ class Meetings(RunningPart):
         except RelayError as error:
             place.is_tried.set()
             place.failure = error.failure
-            if error.failure is RelayFailure.MALFORMED:
-                return OLD_RELAY_SECONDS
             raise
         place.failure = None
         self._stun.pop(key, None)

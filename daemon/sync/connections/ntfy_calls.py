@@ -15,6 +15,7 @@ from crdt.errors import FractalityError, PeerError
 from crdt.ids import DeviceId
 from crdt.keys.identity import Identity
 from daemon.sync.connections.internet import Internet
+from transport.containment import contained
 from transport.lifetime import RunningPart, run_with
 from transport.ntfy.client import NtfyClient, new_id
 from transport.ntfy.topics import (
@@ -119,7 +120,7 @@ class TopicCalls(RunningPart):
         """Run a job until the context closes, unless too many are running."""
 
         async def run() -> None:
-            with suppress(FractalityError):
+            with contained("a call through ntfy"), suppress(FractalityError):
                 await job()
 
         if len(self._jobs) < _MAX_ANSWERING:
@@ -135,7 +136,7 @@ class TopicCalls(RunningPart):
     async def _keep_reading(self) -> None:
         while True:
             client, signed = await self._inbox.get()
-            with suppress(FractalityError):
+            with contained("a message through ntfy"), suppress(FractalityError):
                 message = signed.decoded()
                 if self._is_for_me(message):
                     await self.check(message, signed)

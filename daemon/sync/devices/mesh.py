@@ -53,6 +53,7 @@ from daemon.sync.devices.sessions import Sessions
 from daemon.sync.devices.space_view import SpaceView, StartState
 from daemon.sync.devices.sync_port import ReplicaOfPeer, ReplicaOfPeerDeps
 from transport.addresses import Address, parse_address
+from transport.containment import ContainedTasks
 from transport.dialing.address_book import AddressBook
 from transport.dialing.endpoint import Handler
 from transport.dialing.policy import DialPolicy, DialStep
@@ -61,6 +62,7 @@ from transport.lifetime import RunningPart, run_with
 from transport.link import Link
 from transport.links.ice_servers import IceServers
 from transport.links.signalling import ClockSkewError
+from transport.space_sync.actions import EndCause
 from transport.space_sync.frames import (
     Addresses,
     BulkFrame,
@@ -118,7 +120,7 @@ class Mesh(RunningPart):
         self._helped: dict[DeviceId, bytes] = {}
         """For each device that lacks a key: the roster at the last try to grant it."""
         self.relays: Final = RelayVisits(deps.identity, deps.owner, deps.clocks)
-        self._tasks = asyncio.TaskGroup()
+        self._tasks = ContainedTasks("a job for another device")
         self._is_started = False
         self._saving_pause: asyncio.Task[None] | None = None
         self._saved_notes = dict(start.notes)
@@ -355,9 +357,9 @@ class Mesh(RunningPart):
         is_hidden = self._deps.servers.is_relay_only
         return () if is_hidden else self.device_addresses.known(peer)
 
-    def break_off(self, peer: DeviceId) -> None:
-        """End the session with a device that breaks the rules about files."""
-        self._sessions.break_off(peer)
+    def break_off(self, peer: DeviceId, cause: EndCause) -> None:
+        """End the session with a device, which is then dialled again."""
+        self._sessions.break_off(peer, cause)
 
     def _caught_up(self, peer: DeviceId) -> None:
         """After the first sync with a member's device, start using relays and folders.

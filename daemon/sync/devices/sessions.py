@@ -22,6 +22,7 @@ from crdt.vectors import covers
 from daemon.core.clocks import Clocks
 from daemon.sync.devices.space_view import SpaceView
 from daemon.sync.devices.sync_port import ReplicaOfPeer, ReplicaOfPeerDeps
+from transport.containment import report_fault
 from transport.link import Link, LinkClosedError, LinkEnd
 from transport.space_sync.actions import (
     CheckpointProgress,
@@ -130,6 +131,9 @@ class Sessions:
             cause = EndCause.DISK_FULL
         except* StoreError:
             cause = EndCause.STORE_FAILED
+        except* Exception as errors:  # noqa: BLE001  # it ends only this session
+            report_fault("a sync session", errors)
+            cause = EndCause.FAILED
         finally:
             if self._exchanges.get(peer) is exchange:
                 self._ended(peer, cause)
@@ -186,11 +190,11 @@ class Sessions:
             raise LinkClosedError(LinkEnd.LOST)
         await exchange.wait_quiet()
 
-    def break_off(self, peer: DeviceId) -> None:
-        """End the session with a peer that has violated the protocol."""
+    def break_off(self, peer: DeviceId, cause: EndCause) -> None:
+        """End the session with a peer."""
         exchange = self._exchanges.get(peer)
         if exchange is not None:
-            exchange.stop(EndCause.MALFORMED)
+            exchange.stop(cause)
 
     def retry_storing(self) -> None:
         """Accept envelopes again after the disk was full: there may be room now."""

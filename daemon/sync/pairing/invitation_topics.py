@@ -16,6 +16,7 @@ from daemon.sync.connections.internet import Internet
 from daemon.sync.connections.ntfy_calls import TopicCalls
 from fractality_client.messages import Message
 from transport.addresses import Address, parse_address
+from transport.containment import ContainedTasks
 from transport.dialing.endpoint import PostError, PostFailure
 from transport.lifetime import RunningPart
 from transport.ntfy.client import REQUEST_SECONDS, NtfyClient, new_id
@@ -43,7 +44,7 @@ class InvitationTopics(RunningPart):
         self._used: Collection[bytes] = ()
         self._running: dict[bytes, asyncio.Task[None]] = {}
         self._changed = asyncio.Event()
-        self._tasks = asyncio.TaskGroup()
+        self._tasks = ContainedTasks("an invitation at an ntfy server")
         self._is_open = False
 
     async def _start(self, parts: AsyncExitStack) -> None:

@@ -6,6 +6,7 @@ from collections.abc import Awaitable, Callable
 from typing import Final, TypeVar
 
 from crdt.errors import FractalityError
+from transport.containment import report_fault
 from transport.waiting import wait_at_most
 
 logger = logging.getLogger(__name__)
@@ -19,7 +20,7 @@ MAX_PAUSE_SECONDS: Final = 600.0
 class Visits:
     """Schedules the exchanges ("visits") with one relay or folder, driven by events.
 
-    A visit that raises a `FractalityError` is retried with exponential backoff.
+    A visit that fails is retried with exponential backoff.
     """
 
     def __init__(
@@ -80,6 +81,8 @@ class Visits:
                 if self.fault is None:
                     logger.info("%s failed: %s", self._what, type(error).__name__)
                 self.fault = error
+            except Exception as error:  # noqa: BLE001  # it ends only this visit
+                report_fault(self._what, error)
             else:
                 self.fault = None
                 return result

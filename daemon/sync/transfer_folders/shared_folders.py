@@ -17,14 +17,13 @@ from typing import Final, TypeAlias
 
 import msgspec
 
-from crdt.errors import ConflictError, NotFoundError, StoreError
+from crdt.errors import ConflictError, FractalityError, NotFoundError, StoreError
 from crdt.ids import DeviceId
 from crdt.keys.identity import Identity
 from crdt.store.settings import SharedFolder, read_folders, write_folders
 from daemon.core.clocks import Clocks
-from daemon.core.faults import logged
+from daemon.core.home.migrations.upgrade import check_enrolled
 from daemon.core.home.space_folders import home_of
-from daemon.core.home.upgrade import check_enrolled
 from daemon.core.writer.owner import Owner
 from daemon.sync.devices.mesh import Mesh
 from daemon.sync.store_and_forward.disk import (
@@ -44,6 +43,7 @@ from daemon.sync.transfer_folders.report import (
     explain_folder,
 )
 from fractality_client.messages import Message
+from transport.containment import report_fault
 from transport.file_sync.frames import FileHash
 from transport.folder_sync.carried_files import FILES_FOLDER, by_nonce, found_parts
 from transport.folder_sync.sealed_file import folder_keys
@@ -354,9 +354,11 @@ class SharedFolders(RunningPart):
         asked = steps.asked
         try:
             await step()
-        except Exception as error:  # noqa: BLE001  # it is tried again
+        except FractalityError as error:
             # If the store of this device failed, `status` says so.
-            logger.warning("could not sync a transfer folder: %s", logged(error))
+            logger.warning("could not sync a transfer folder: %s", type(error).__name__)
+        except Exception as error:  # noqa: BLE001  # it is tried again
+            report_fault("a transfer folder", error)
         steps.served = asked
         return LOOK_SECONDS
 

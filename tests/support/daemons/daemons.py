@@ -27,10 +27,7 @@ from tests.support.daemons.ports import lasting_port
 
 PROGRAM: Final = Path(sysconfig.get_path("scripts"), "fractality")
 STOP_SECONDS: Final = 20.0
-FAULT_IN_LOG: Final = (
-    "Traceback|: request failed|connection attempt failed|phone connection failed"
-    "|mailbox was aborted"
-)
+FAULT_IN_LOG: Final = "Traceback|: request failed|: internal error in "
 """Matches what a daemon logs if a bug ends a request or a connection with a phone."""
 """One second is enough, but on a busy machine. Who waits for clients takes a minute."""
 _ANSWER_SECONDS: Final = 120.0

@@ -61,7 +61,7 @@ class Wire:
     def addresses(self, _: DeviceId) -> Sequence[Address]:
         return ()
 
-    def break_off(self, peer: DeviceId) -> None:
+    def break_off(self, peer: DeviceId, cause: object) -> None:
         self.broken_off.append(peer)
 
 

@@ -7,6 +7,7 @@ import pytest
 
 from tests.support.links.known_devices import HIGHER, LOWER, ROSTER
 from transport.addresses import Address
+from transport.containment import keeping_faults, recent_faults
 from transport.dialing import endpoint as endpoints
 from transport.dialing.endpoint import (
     Endpoint,
@@ -89,14 +90,15 @@ async def asked(port: int, request: bytes, source: str = "127.0.0.1") -> bytes:
 )
 async def test_whatever_is_wrong_gets_the_same_silence(request_bytes: bytes) -> None:
     """A browser, a scanner, a mistake and a fault of ours are answered alike."""
-    faults: list[Exception] = []
 
     async def broken(body: bytes, source: str) -> bytes:
         raise KeyError(source)
 
     handlers = {"echo": echo, "broken": broken}
-    async with Endpoint(0, handlers, failed=faults.append) as endpoint:
-        answer = await asked(endpoint.port, request_bytes)
+    with keeping_faults():
+        async with Endpoint(0, handlers) as endpoint:
+            answer = await asked(endpoint.port, request_bytes)
+        faults = recent_faults()
 
     # Who sends more than is read may lose the answer to a reset.
     assert answer == SILENCE or (answer == b"" and len(request_bytes) > 4096)
