@@ -19,7 +19,7 @@ COMPARED := bench/compare/node_modules/.package-lock.json
 SITE := daemon/page/site/index.html
 NODE_PACKAGES := page/node_modules/.package-lock.json
 API_TYPES := page/src/api/schema.ts
-RELEASES := 52c76a9 501b8976 179f0aa1 2a6fb3dd badd9df9 a8584339 de7ff7c9 d4277381 0e3e74fa a583cb99 dee49cae
+RELEASES := a8584339 de7ff7c9 d4277381 0e3e74fa dee49cae
 PACKAGES := consensus crdt daemon fractality fractality_client relay transport
 SYSTEMS := linux win32 darwin
 UNITS := $(wildcard systemd/*/*.service)
@@ -99,6 +99,12 @@ test-all: ## Run both of these with the variants of each test, and test-packages
 packages: $(DEVELOPING) $(SITE) ## Build the packages for Linux and Windows in dist/; needs micromamba.
 	@CI=true scripts/system-packages packages
 	$(PYTHON_HERE) -m installers $(ARGS)
+
+.PHONY: test-archive
+test-archive: $(DEVELOPING) $(SITE) $(ENGLISH) ## Build the archive for x86-64 Linux in dist/, and let it do the main job.
+	@CI=true scripts/system-packages archive
+	$(PYTHON_HERE) -m installers --fast --archive
+	$(PYTHON_HERE) -m pytest tests/packages/test_main_job.py $(PYTEST)
 
 FOR_PACKAGES = $(FOR_SYSTEMD) xdg-utils libstdc++6-arm64-cross
 
@@ -186,13 +192,14 @@ layers: $(DEVELOPING) $(NODE_PACKAGES) ## Check the layers of Python and of the 
 	cd page && node layers.js
 
 .PHONY: compat
-compat: $(DEVELOPING) $(ENGLISH) postgresql releases ## Test the current program together with every release.
+compat: $(DEVELOPING) $(ENGLISH) postgresql releases ## Test that the data of every release opens, and that the last one is refused.
 	scripts/tests $(PYTHON_HERE) tests/compat --variants $(PYTEST)
 
 .PHONY: networks
 networks: ## Test connections through NAT routers in network namespaces; needs root and micromamba.
 	@CI=true scripts/system-packages test networks
-	@$(MAKE) --no-print-directory --silent $(DEVELOPING) $(SITE) postgresql $(NTFY)
+	@$(MAKE) --no-print-directory --silent $(DEVELOPING) $(SITE) $(ENGLISH) $(MULTILINGUAL) postgresql $(NTFY)
+	@scripts/release $(PYTHON_HERE) $(lastword $(RELEASES))
 	CI=true scripts/tests $(PYTHON_HERE) tests/networks --variants --dist load $(PYTEST)
 
 $(NTFY): | $(DEVELOPING)

@@ -31,9 +31,21 @@ def build(options: formats.PackOptions, phone_app: str | None = None) -> list[Pa
         return [job.result() for job in jobs]
 
 
+def build_archive(options: formats.PackOptions, phone_app: str | None) -> list[Path]:
+    """Build only the archive for x86-64 Linux, and return its path."""
+    BUILD.mkdir(exist_ok=True)
+    options.output.mkdir(exist_ok=True)
+    with TemporaryDirectory(dir=BUILD) as work:
+        staged = staging.stage(Path(work), phone_app, [LINUX])
+        return [formats.archive(staged[LINUX], LINUX, options)]
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(prog="python -m installers", description=__doc__)
     parser.add_argument("--fast", action="store_true", help="do not compress")
+    parser.add_argument(
+        "--archive", action="store_true", help="build only the archive for x86-64 Linux"
+    )
     parser.add_argument(
         "--revision", type=int, default=1, help="number of the build of this version"
     )
@@ -44,9 +56,8 @@ def main() -> None:
     os.umask(0o022)
     try:
         app = app_address(arguments.phone_app) if arguments.phone_app else None
-        files = build(
-            formats.PackOptions(DIST, arguments.revision, arguments.fast), app
-        )
+        options = formats.PackOptions(DIST, arguments.revision, arguments.fast)
+        files = (build_archive if arguments.archive else build)(options, app)
     except (BuildError, InvalidError) as error:
         sys.exit(f"Error: {error}")
     with (DIST / "SHA256SUMS").open("w", encoding="utf-8") as checksums:

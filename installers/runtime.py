@@ -3,6 +3,7 @@
 import hashlib
 import shutil
 import sys
+from collections.abc import Sequence
 from importlib.metadata import distributions
 from pathlib import Path
 from typing import Final
@@ -64,9 +65,9 @@ version matters.
 """
 
 
-def build_runtimes() -> None:
+def build_runtimes(targets: Sequence[Target]) -> None:
     """Build the runtime of each system, unless its inputs are unchanged."""
-    for target in TARGETS:
+    for target in targets:
         stamp, digest = target.runtime.with_suffix(".sha256"), _input_digest(target)
         if not stamp.exists() or stamp.read_text("ascii") != digest:
             stamp.unlink(missing_ok=True)

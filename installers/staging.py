@@ -8,6 +8,7 @@ current folder. The folder of that file becomes `sys.prefix`.
 import io
 import shutil
 import zipfile
+from collections.abc import Sequence
 from importlib.resources import files
 from pathlib import Path
 from typing import Final
@@ -16,24 +17,28 @@ from daemon.access.phone_server.app_files import ADDRESS_FILE
 from daemon.system.system_service.menu_entry import set_icon
 from installers import runtime
 from installers.project import REPOSITORY, SOURCES, BuildError, link_tree, run
-from installers.runtime import LINUX, LINUX_ARM, PYTHON, TARGETS, WINDOWS, Target
+from installers.runtime import LINUX, PYTHON, TARGETS, WINDOWS, Target
 
 _WEB_APP_LICENCES: Final = REPOSITORY / "daemon/page/site/files/licences.txt"
 
 
-def stage(work: Path, phone_app: str | None = None) -> dict[Target, Path]:
+def stage(
+    work: Path, phone_app: str | None = None, targets: Sequence[Target] = TARGETS
+) -> dict[Target, Path]:
     """Create the program's folder for each system in `work`."""
     if not _WEB_APP_LICENCES.exists():
         raise BuildError("The web app is not built. Run: make page")
-    runtime.build_runtimes()
+    runtime.build_runtimes(targets)
     program = _build_program(work)
-    staged = {each: _combine(each, program, work) for each in TARGETS}
+    staged = {each: _combine(each, program, work) for each in targets}
     for each in staged.values() if phone_app else ():
         (each / ADDRESS_FILE).write_text(f"{phone_app}\n", "utf-8")
-    _add_windows_launchers(staged[WINDOWS])
-    for each in staged[LINUX], staged[LINUX_ARM]:
-        _add_linux_launchers(each)
-        run("chmod", "--recursive", "u+w,go-w,a+rX", each)
+    for target, prefix in staged.items():
+        if target == WINDOWS:
+            _add_windows_launchers(prefix)
+        else:
+            _add_linux_launchers(prefix)
+            run("chmod", "--recursive", "u+w,go-w,a+rX", prefix)
     return staged
 
 

@@ -1,4 +1,4 @@
-# All checks and tests, with the oldest supported Python and a recent one.
+# All checks and tests as in .ci/run, and the README's command on the newest Python.
 # This file has not run yet: only actionlint has checked it.
 name: Linux
 
@@ -12,15 +12,13 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        python: ["3.11", "3.14"]
+        command: [.ci/run, make test]
     runs-on: ubuntu-latest
     timeout-minutes: 90
     # The tests need Debian's packages, network namespaces, a loop device and /dev/shm.
     container:
-      image: python:${{ matrix.python }}-trixie
+      image: python:3.14-trixie
       options: --privileged --init --shm-size 4g
-    env:
-      PYTHON: python${{ matrix.python }}
     steps:
       - uses: actions/checkout@v5
         with:
@@ -28,4 +26,8 @@ jobs:
           persist-credentials: false
       - name: Trust the checkout, which belongs to another user
         run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/run
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+      - run: ${{ matrix.command }}

@@ -82,7 +82,12 @@ def test_ci_runs_both_suites_and_allows_no_skip() -> None:
     """With CI set, a test fails if it lacks a program."""
     lines = (REPOSITORY / ".ci" / "run").read_text().splitlines()
 
-    assert {"export CI=true", "make test", "make test-slow"} <= set(lines)
+    assert {
+        "export CI=true",
+        "make test",
+        "make test-slow",
+        "make test-archive",
+    } <= set(lines)
 
 
 def test_tests_for_windows_are_deselected_elsewhere() -> None:

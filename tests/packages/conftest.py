@@ -19,11 +19,13 @@ def packages():
 
 
 @pytest.fixture(scope="session")
-def unpacked(packages, tmp_path_factory):
+def unpacked(tmp_path_factory):
     """The archive's folder, with an awkward name and with new file times."""
     folder = tmp_path_factory.mktemp("archive") / "Zoë's programs"
     folder.mkdir()
-    run("tar", "-xf", packages.archive, "--touch", "--strip-components=1", cwd=folder)
+    names = (DIST / "SHA256SUMS").read_text().split()
+    (archive,) = (DIST / each for each in names if "linux-x86_64.tar" in each)
+    run("tar", "-xf", archive, "--touch", "--strip-components=1", cwd=folder)
     return folder
 
 
