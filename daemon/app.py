@@ -38,8 +38,8 @@ from daemon.core.event_loop import forget_stalls, run_measured
 from daemon.core.home.config import Config, load_config
 from daemon.core.home.home import RunRecord, has_store, locked, run_record_kept
 from daemon.core.home.home_exchange import install_joined_device
+from daemon.core.home.migrations.upgrade import announce_in_terminal, upgrade_home
 from daemon.core.home.setup import open_key
-from daemon.core.home.upgrade import announce_in_terminal, upgrade_home
 from daemon.core.version import VERSION
 from daemon.embeddings.model_offer import offer_model
 from daemon.system.browser import show_failure

@@ -13,6 +13,8 @@ from crdt.store.phones import Phone
 from daemon.api.attention_shapes import AttentionDocument, attention_document
 from daemon.api.attention_sources import (
     conflict_attention,
+    fault_attention,
+    phone_attention,
     stored_attention,
     sync_attention,
 )
@@ -80,6 +82,8 @@ async def owner_attention(
     if own is None:
         found = await _of_open(service)
         found += await coordinator.personal_attention()
+        found += phone_attention(service.phones)
+        found += fault_attention()
         for circle in service.circles.all():
             shown = circle.overview()
             if shown.cause:

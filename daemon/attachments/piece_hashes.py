@@ -33,8 +33,6 @@ class PieceHashes:
     ) -> None:
         self._files = local_files
         self._tell = tell
-        self.givers: Final[set[DeviceId]] = set()
-        """The connected devices that answer requests for hashes."""
         self._awaited: dict[
             tuple[DeviceId, HashesWanted], asyncio.Future[tuple[bytes, ...]]
         ] = {}
@@ -44,7 +42,7 @@ class PieceHashes:
         self, file: WantedFile, holders: Iterable[DeviceId]
     ) -> list[bytes] | None:
         """Return the verified hashes of all pieces; None if no holder gives them."""
-        peer = next((each for each in holders if each in self.givers), None)
+        peer = next(iter(holders), None)
         hashes, count = list[bytes](), piece_count(file.size)
         while peer is not None and len(hashes) < count:
             some = await self._ask(peer, HashesWanted(file.hash, len(hashes)))
@@ -62,7 +60,6 @@ class PieceHashes:
 
     def left(self, peer: DeviceId) -> None:
         """Stop waiting for a device whose connection has ended."""
-        self.givers.discard(peer)
         for asked in [each for device, each in self._awaited if device == peer]:
             self.given(peer, HashesGiven(asked.file, asked.first, ()))
 

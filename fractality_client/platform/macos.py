@@ -57,7 +57,7 @@ def models_folder(environment: Mapping[str, str]) -> Path:
 
 
 def _folder(former: Path, is_named: bool, name: str) -> Path:  # noqa: FBT001
-    """Return `former`, the folder of releases before 0.3.0, if it exists or is
+    """Return `former`, a folder at Linux's path, if it exists or is
     configured; else `name` in the user's data folder.
     """
     if is_named or former.exists():

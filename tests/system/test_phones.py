@@ -39,6 +39,7 @@ from tests.system.test_api_tree import imported, zipped
 from transport.links.ice_lite import public_certificate
 from transport.phones.frames import FrameKind
 from transport.phones.sealing import ice_password
+from transport.protocol import PROTOCOL
 
 OUTBOX = "/v1/phones/outbox"
 MEBIBYTE = 1024 * 1024
@@ -155,7 +156,7 @@ async def test_a_phone_that_waits_for_the_person_can_ask_nothing(api: Api) -> No
 
         _, said = await link.receive(FrameKind.HEAD, FrameKind.STANDING)
 
-    assert json.loads(said) == {"state": "ended", "check": asking["check"]}
+    assert json.loads(said) == asking | {"state": "ended"}
     assert api.request("POST", "/v1/phones", {"check": asking["check"]}).status == 409
     assert api.get("/v1/sessions")["items"] == []
 
@@ -221,12 +222,45 @@ async def test_an_ended_phone_is_cut_off_at_once(
 
     ends = [await link.receive(FrameKind.CANCEL, FrameKind.STANDING) for _ in range(2)]
     assert sorted(ends) == [
-        (FrameKind.STANDING, b'{"state":"ended"}'),
+        (FrameKind.STANDING, b'{"state":"ended","protocol":%d}' % PROTOCOL),
         (FrameKind.CANCEL, b""),
     ]
     assert (await link.request("GET", "/v1/nodes")).status == 401
+    phone.protocol = 1  # an outdated app must erase its notes, too
     async with phone.linked() as again:
-        assert await again.standing() == {"state": "ended"}
+        assert (await again.standing())["state"] == "ended"
+
+
+@pytest.mark.parametrize(
+    ("protocol", "fix"), [(1, "Close the app"), (PROTOCOL + 1, "on this device")]
+)
+async def test_a_phone_with_another_protocol_is_refused_and_named(
+    api: Api, phone: ScriptedPhone, protocol: int, fix: str
+) -> None:
+    """It is told nothing but the number, and gets in again after the update."""
+
+    def listed():
+        items = api.get("/v1/attention")["items"]
+        return [each for each in items if each["kind"] == "upgrade"]
+
+    phone.protocol = protocol
+    async with phone.linked() as link:
+        assert await link.receive(*FrameKind) == (FrameKind.REFUSED, bytes([PROTOCOL]))
+    (problem,) = listed()
+    assert (problem["level"], problem["subject"]) == ("problem", "Firefox on Android")
+    assert fix in problem["fix"]
+
+    phone.protocol = PROTOCOL
+    async with phone.linked() as link:
+        assert (await link.standing())["state"] == "paired"
+    assert listed() == []
+
+
+def test_the_app_has_the_protocol_number_of_the_daemon() -> None:
+    """The app cannot import it."""
+    source = Path(__file__).parents[2] / "page/src/phone/protocol.ts"
+
+    assert f"const PROTOCOL = {PROTOCOL};" in source.read_text()
 
 
 @pytest.mark.parametrize("fault", ["requests", "host", "header"])

@@ -91,10 +91,6 @@ class HashesGiven(_Frame, frozen=True, tag=6):
     hashes: Annotated[tuple[Bytes32, ...], msgspec.Meta(max_length=MAX_TOLD)]
 
 
-class HashesOffered(_Frame, frozen=True, tag=64):
-    """The sender answers `HashesWanted`. It says so before it lists its files."""
-
-
 FileFrame: TypeAlias = (
     FilesHeld
     | FilesDropped
@@ -103,7 +99,6 @@ FileFrame: TypeAlias = (
     | PipeOpened
     | HashesWanted
     | HashesGiven
-    | HashesOffered
 )
 
 

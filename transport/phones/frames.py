@@ -11,6 +11,7 @@ import msgspec
 from crdt.confidential import Confidential
 from crdt.decoding import Bytes16, Bytes32, Bytes64
 from crdt.errors import MalformedError
+from transport.protocol import FIRST_PROTOCOL
 
 PART_BYTES: Final = 16_000
 """Body bytes per frame, so that a frame fits into a data channel message."""
@@ -32,6 +33,8 @@ class FrameKind(IntEnum):
     TAKEN = 5
     END = 6
     CANCEL = 7
+    REFUSED = 8
+    """The answer to a phone with another protocol number. It has the daemon's."""
 
 
 class PhoneProof(msgspec.Struct, frozen=True):
@@ -42,6 +45,7 @@ class PhoneProof(msgspec.Struct, frozen=True):
     outbox: Bytes16
     agent: Annotated[str, msgspec.Meta(max_length=512)]
     """The `User-Agent` of its browser."""
+    protocol: int = FIRST_PROTOCOL
 
 
 class PhoneStanding(Confidential, frozen=True, omit_defaults=True):

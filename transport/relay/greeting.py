@@ -265,9 +265,10 @@ def read_answer(encoded: bytes) -> VisitAnswer:
 
 def _statement(signer: Signer, exporter: bytes, space: bytes) -> bytes:
     """Return the bytes to sign; for each signer, each part has a fixed length."""
-    return bytes([PROTOCOL, signer]) + space + exporter
+    return bytes([_SIGNED_VERSION, signer]) + space + exporter
 
 
+_SIGNED_VERSION: Final = 1
 _COMPLAINT: Final = "A message between a device and a relay is malformed."
 _PROTOCOL_DECODER: Final = msgspec.msgpack.Decoder(_AnyWelcome)
 _WELCOME_DECODER: Final = msgspec.msgpack.Decoder(RelayWelcome)

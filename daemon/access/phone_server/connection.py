@@ -22,6 +22,7 @@ from transport.phones.frames import (
     read_phone_frame,
 )
 from transport.phones.sealing import LinkCipher
+from transport.protocol import PROTOCOL
 from transport.streams.connection import MessageSocket
 from transport.waiting import wait_at_most
 
@@ -76,6 +77,16 @@ class PhoneConnection:
         except* (OSError, PeerError):
             pass
 
+    async def refuse(self) -> None:
+        """Tell the phone this daemon's protocol number, and wait for it to hang up.
+
+        Raises `OSError` or a `PeerError`.
+        """
+        frame = phone_frame(FrameKind.REFUSED, 0, bytes([PROTOCOL]))
+        async with asyncio.timeout(PROVE_SECONDS):
+            await self._socket.send(self._cipher.seal(frame))
+            await self._socket.receive()
+
     async def _send_standing(self, standing: Callable[[], PhoneStanding]) -> None:
         told = None
         while told is None or told.state != "ended":
@@ -83,7 +94,8 @@ class PhoneConnection:
             if (now := standing()) == told:
                 await self._leaving.put(phone_frame(FrameKind.PING))
             else:
-                said, told = msgspec.json.encode(now), now
+                fields = msgspec.to_builtins(now) | {"protocol": PROTOCOL}
+                said, told = msgspec.json.encode(fields), now
                 await self._leaving.put(phone_frame(FrameKind.STANDING, 0, said))
             await wait_at_most(self.changed, PING_SECONDS)
         raise ConnectionError  # the phone has had time to read "ended"

@@ -14,7 +14,7 @@ from crdt.roster.membership import RosterChange
 from crdt.roster.roster import Member
 from crdt.store.settings import LeftBehind
 from crdt.vectors import count_missing, merged
-from daemon.core.home.upgrade import steps_left
+from daemon.core.home.migrations.upgrade import steps_left
 from daemon.core.version import VERSION
 from daemon.core.writer.owner import Owner
 from daemon.sync.devices.file_status import AttachmentCounts, explain_files

@@ -27,7 +27,7 @@ from crdt.roster.membership import RosterChange
 from crdt.roster.roster import Member, Role
 from crdt.roster.statement import Applicant
 from daemon.core.clocks import Clocks
-from daemon.core.home.upgrade import check_enrolled
+from daemon.core.home.migrations.upgrade import check_enrolled
 from daemon.core.writer.owner import Owner
 from daemon.sync.connections.calling import Reached
 from daemon.sync.devices.roster_upkeep import remove_device, rename_device

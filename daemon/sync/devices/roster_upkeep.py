@@ -27,7 +27,7 @@ from crdt.roster.membership import RosterChange
 from crdt.roster.roster import Role, Roster
 from crdt.roster.statement_kinds import SplitDevice
 from crdt.vectors import EMPTY_CHAIN
-from daemon.core.home.upgrade import check_enrolled
+from daemon.core.home.migrations.upgrade import check_enrolled
 from fractality_client.messages import Message
 
 MAX_GRANTS: Final = 32

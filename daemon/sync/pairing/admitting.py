@@ -14,7 +14,7 @@ from crdt.roster.membership import RosterChange
 from crdt.roster.roster import Role
 from crdt.roster.statement import Applicant
 from crdt.vectors import EMPTY_CHAIN
-from daemon.core.home.upgrade import check_enrolled
+from daemon.core.home.migrations.upgrade import check_enrolled
 from daemon.core.writer.owner import Owner
 from transport.pairing.messages import DeviceProvisioning, Newcomer, Proposal
 

@@ -37,6 +37,7 @@ from daemon.core.home.home_exchange import (
     mark_joined,
     write_device,
 )
+from daemon.core.home.migrations.upgrade import upgrade_home
 from daemon.core.home.setup import (
     AskPassphrase,
     Secrets,
@@ -47,7 +48,6 @@ from daemon.core.home.setup import (
     open_key,
     refuse_existing,
 )
-from daemon.core.home.upgrade import upgrade_home
 from daemon.core.writer.owner import Owner
 from daemon.sync.pairing.afar import TypedPlace
 from daemon.sync.pairing.joining import JoinDeps, JoiningDevice, as_own_device, join

@@ -15,7 +15,6 @@ import { DURABLE, type Entry, type Note, type Stores, database } from "./storage
 const FOR_NOTES = 0.75;
 const MOST_LISTED = 1000;
 const ALIVE = 100;
-const NOT_FOUND = 404;
 export const READ = "/v1/nodes/read";
 const FROM_DAEMON = ["pairing", "notes", "answers", "numbers"] as const;
 
@@ -153,9 +152,6 @@ export async function refresh(link: Link, space: SpaceId, days: number | null): 
 /** Drops all kept answers of a space if something was erased since the last time: any list or picture may show it. */
 async function followErasures(link: Link, space: string | null): Promise<void> {
   const response = await link.fetch(addressIn(space, "/v1/phones/erasures"));
-  if (response.status === NOT_FOUND) {
-    return; // an older daemon erases nothing
-  }
   const { tag }: ErasureTagDocument = response.ok ? await response.json() : await Promise.reject(new TypeError("The daemon has refused."));
   const name = storedName(space, "erasureTag");
   if (tag !== ((await (await database()).get("numbers", name)) ?? 0)) {

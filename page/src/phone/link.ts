@@ -1,10 +1,11 @@
 // A sealed link with the daemon, which carries requests to its API (docs/protocol/phone.md).
 
+import { PROTOCOL, checkProtocol } from "./protocol.ts";
 import { type Bytes, type Cipher, type Keys, bigEndian, joined, shakeHands, utf8 } from "./sealing.ts";
 import { database } from "./storage.ts";
 import { SILENT_MS, type Wire, broken } from "./wires.ts";
 
-const [PROOF, STANDING, PING, HEAD, PART, TAKEN, END, CANCEL] = [0, 1, 2, 3, 4, 5, 6, 7];
+const [PROOF, STANDING, PING, HEAD, PART, TAKEN, END, CANCEL, REFUSED] = [0, 1, 2, 3, 4, 5, 6, 7, 8];
 const PART_BYTES = 16_000;
 const WINDOW_PARTS = 16;
 const MOST_OPEN = 32;
@@ -43,8 +44,13 @@ export class Link {
     try {
       const cipher = await shakeHands(keys, (hello) => (wire.send(hello), wire.receive()));
       const [link, outbox] = [new Link(wire, cipher), await (await database()).get("id", 0)];
-      link.#send(PROOF, 0, utf8(JSON.stringify({ ...cipher.proof, outbox, agent: navigator.userAgent.slice(0, 512) })));
-      return [link, parsed((await cipher.open(await wire.receive())).subarray(5))];
+      link.#send(PROOF, 0, utf8(JSON.stringify({ ...cipher.proof, outbox, protocol: PROTOCOL, agent: navigator.userAgent.slice(0, 512) })));
+      const first = await cipher.open(await wire.receive());
+      const standing = first[0] === REFUSED ? { protocol: first[5] } : parsed(first.subarray(5));
+      if (standing.state !== "ended") {
+        checkProtocol(standing.protocol);
+      }
+      return [link, standing];
     } catch {
       wire.close();
       throw broken();

@@ -20,7 +20,6 @@ const [FIRST_PAUSE_MS, LAST_PAUSE_MS] = [500, 8000];
 const REST_MS = 1000;
 const DOOR_MS = 30_000;
 const REFRESH_MS = 5000;
-/** A daemon of 0.9 has no event for the list of spaces. */
 const SPACES_MS = 30_000;
 /** A change of another device may reach the daemon so much later than it was made. */
 const LATE_DAYS = 30;

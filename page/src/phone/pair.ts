@@ -5,6 +5,7 @@ import { Link, type Standing } from "./link.ts";
 import { isEnded } from "./linking.ts";
 import { localNetworkAccess } from "./local_network.ts";
 import { beginPairing } from "./outbox.ts";
+import { outdated } from "./protocol.ts";
 import { fromBase64, type Keys, newKeys, secretOf } from "./sealing.ts";
 import { canStore } from "./storage.ts";
 import { words } from "./texts.ts";
@@ -34,7 +35,11 @@ export async function pair({ secret, addresses }: Code, attempt: PairingAttempt)
   if (!(await canStore(keys))) {
     return words.keyNotStored;
   }
+  outdated.value = null;
   const reached = await connect(keys, addresses, attempt);
+  if (outdated.value !== null) {
+    return words.update[outdated.value];
+  }
   if (reached === null) {
     return (await localNetworkAccess()) === "denied" ? words.networkDenied : words.noAnswer;
   }

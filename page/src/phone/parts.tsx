@@ -12,6 +12,7 @@ import { storedName } from "./in_space.ts";
 import { firstKeptAt, keptAt } from "./kept.ts";
 import { way } from "./linking.ts";
 import { allWaiting, capture, refusals } from "./outbox.ts";
+import { outdated } from "./protocol.ts";
 import { type Share, database } from "./storage.ts";
 import { words } from "./texts.ts";
 
@@ -34,6 +35,11 @@ export function useAge(): string {
   return time === undefined ? words.noNotes : words.age(ago(new Date(time).toISOString()));
 }
 
+/** Returns how the phone is connected, or which side needs an update first. */
+export function connectionText(): string {
+  return outdated.value ? words.update[outdated.value] : words.ways[way.value];
+}
+
 export function tellKept(space: string | null, key: string): void {
   tell(words.isKept, { name: words.open, run: () => openNote({ space, key }) });
 }
@@ -46,7 +52,7 @@ export function Standing() {
       <div class="phone-line" role="status">
         {isAway && (
           <a href={addressTo("settings", "devices")}>
-            {words.ways[way.value]} {count > 0 && <strong>{words.fewWaiting(count)}</strong>} {age}
+            {connectionText()} {count > 0 && <strong>{words.fewWaiting(count)}</strong>} {age}
           </a>
         )}
         {!isAway && allWaiting.value.some(({ space }) => space && refusals.value.has(space)) && (

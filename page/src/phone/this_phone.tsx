@@ -11,7 +11,7 @@ import { vaultSpaces } from "../api/spaces.ts";
 import { keptCount, keptNotes, megabytes, refresh, setSize } from "./kept.ts";
 import { link, unpair, way } from "./linking.ts";
 import { localNetworkAccess } from "./local_network.ts";
-import { useAge, waitingCount } from "./parts.tsx";
+import { connectionText, useAge, waitingCount } from "./parts.tsx";
 import { words } from "./texts.ts";
 import { Waiting } from "./waiting.tsx";
 
@@ -30,7 +30,7 @@ export function ThisPhone() {
   };
   return (
     <div class="devices">
-      <Headline as="h2" more={words.ways[way.value]}>{count > 0 ? words.waiting(count) : words.allGiven}</Headline>
+      <Headline as="h2" more={connectionText()}>{count > 0 ? words.waiting(count) : words.allGiven}</Headline>
       {isDenied && way.value !== "door" && <p class="error-line">{words.networkDenied}</p>}
       <div class="devices-parts">
         {count > 0 && <Waiting />}

@@ -7,7 +7,7 @@ import { texts } from "./texts.ts";
 import { type CodedMessage, type MessageTable, translate } from "./translate.ts";
 import { wholeSentence } from "./words.ts";
 
-/** An answer whose texts have codes. An older daemon sends none. */
+/** An answer whose texts have codes. */
 interface WithMessages {
   messages?: Record<string, CodedMessage>;
 }

@@ -33,6 +33,7 @@ from transport.phones.frames import (
     read_phone_frame,
 )
 from transport.phones.sealing import ice_password
+from transport.protocol import PROTOCOL
 
 APP = "https://notes.example.org/"
 
@@ -128,6 +129,7 @@ class ScriptedPhone:
             port,
         )
         self.entries, self.outbox = 0, os.urandom(16)
+        self.protocol = PROTOCOL
 
     @classmethod
     def invited(cls, api: Api) -> "ScriptedPhone":
@@ -169,7 +171,11 @@ class ScriptedPhone:
         written = {
             name: base64.b64encode(each).decode() for name, each in proof.items()
         }
-        await link.send(FrameKind.PROOF, 0, {**written, "agent": "Android Firefox/"})
+        await link.send(
+            FrameKind.PROOF,
+            0,
+            {**written, "agent": "Android Firefox/", "protocol": self.protocol},
+        )
         return link
 
     def entry(

@@ -7,9 +7,8 @@ from typing import Final
 
 from tests.support.links.links import memory_pair
 from tests.support.simulation.device import device_id
-from tests.support.waiting import until
 from transport.link import Link
-from transport.session_runner import UNKNOWN_BURST, Faults, SessionRunner
+from transport.session_runner import Faults, SessionRunner
 from transport.waiting import wait_at_most
 
 ENOUGH: Final = 5
@@ -41,7 +40,7 @@ class AlwaysDue:
 
 
 def runner_of(
-    session: AlwaysDue, link: Link, decode: Callable[[bytes], bytes | None]
+    session: AlwaysDue, link: Link, decode: Callable[[bytes], bytes]
 ) -> SessionRunner[bytes, str, str]:
     """Return what runs a session at a time that stands still."""
 
@@ -54,7 +53,7 @@ def runner_of(
         lambda: 1000,
         decode=decode,
         perform=perform,
-        faults=Faults("version", "malformed", "flooded", "disk full"),
+        faults=Faults("older", "newer", "malformed", "flooded", "disk full"),
     )
     return runner
 
@@ -68,22 +67,6 @@ async def test_a_session_that_is_always_due_leaves_time_to_others() -> None:
     others.cancel()
 
     assert (cause, session.calls) == ("tried often enough", ENOUGH)
-
-
-async def test_a_flood_of_unknown_frames_ends_the_session() -> None:
-    """A later version may say something new, but it does not go on for ever."""
-    link, peer = memory_pair(device_id(1), device_id(2))
-    for _ in range(UNKNOWN_BURST):
-        await peer.send(b"new")
-    running = runner_of(AlwaysDue(due_ms=None), link, lambda _: None).run(lambda: ())
-    async with asyncio.timeout(60), asyncio.TaskGroup() as tasks:
-        ended = tasks.create_task(running)
-        await until(lambda: link.bytes_in == UNKNOWN_BURST * len(b"new"))
-        assert not ended.done()
-
-        await peer.send(b"new")
-
-        assert await ended == "flooded"
 
 
 async def test_waiting_for_what_is_over_lets_others_run() -> None:

@@ -312,8 +312,6 @@ def revoke(session: Session, *, device: str, yes: bool, leave_circles: bool) -> 
         " get. Your other devices learn of the removal as soon as they connect."
     )
     _print_added(answer.get("paired"))
-    if session.space is None and (chosen.get("version") or "").startswith("0.6."):
-        hint("If only that device was in a shared space, ask its admin to remove it.")
     for space in answer.get("spaces", ()):
         state = (
             "the removal is pending"

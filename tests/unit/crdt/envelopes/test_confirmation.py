@@ -22,6 +22,7 @@ SAID = Confirmation(
     bytes(32),
     EPOCH.id,
     digest_tag(EPOCH, bytes(64)),
+    protocol=3,
 )
 SEALED = seal_confirmation(SAID, SPACE, EPOCH, SigningKey(b"\x11" * 32), b"\x33" * 32)
 FRAMES = [encode(each).hex() for each in (Confirmed(SEALED), KeepsConfirmations())]

@@ -25,6 +25,7 @@ from transport.folder_sync.sealed_file import (
     open_file,
     seal_file,
 )
+from transport.protocol import PROTOCOL
 
 ROOT: Final = Path(__file__).parents[4]
 PAGE: Final = (ROOT / "docs" / "protocol" / "folder.md").read_text()
@@ -50,7 +51,7 @@ def test_the_example_is_what_the_code_writes() -> None:
     records = [b"first", b"second"]
     text, name, content = golden(FileKind.STATEMENTS, records)
     listed = Manifest(
-        version=1,
+        protocol=PROTOCOL,
         space=b"a golden space!!",
         public_key=SIGNER.public_key,
         number=1_800_000_000_000,

@@ -5,18 +5,20 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from crdt.errors import PeerError
-from crdt.keys.crypto import SigningKey
+from crdt.errors import ForgedError, PeerError
+from crdt.keys.crypto import Domain, SigningKey
 from transport.folder_sync.manifest import (
     Manifest,
     NewerManifestError,
+    confirmation_of,
     read_manifest,
     sign_manifest,
 )
+from transport.protocol import PROTOCOL
 
 SIGNER = SigningKey(b"\x01" * 32)
 EMPTY = Manifest(
-    version=1,
+    protocol=PROTOCOL,
     space=bytes(16),
     public_key=SIGNER.public_key,
     number=1,
@@ -50,10 +52,22 @@ def test_nonsense_is_refused(records: list[bytes]) -> None:
         read_manifest(records)
 
 
-def test_a_later_version_is_named() -> None:
-    """So that a person learns to update."""
-    encoded = bytearray(msgspec.msgpack.encode(EMPTY))
-    encoded[1] = 2
+def test_a_later_protocol_names_its_writer() -> None:
+    """Whatever follows the first fields; but only with the writer's signature."""
+    encoded = msgspec.msgpack.encode([PROTOCOL + 1, bytes(16), SIGNER.public_key, "?"])
 
-    with pytest.raises(NewerManifestError, match="update"):
-        read_manifest((bytes(encoded), bytes(64)))
+    with pytest.raises(NewerManifestError, match="update") as raised:
+        read_manifest((encoded, SIGNER.sign(Domain.FOLDER, encoded)))
+    assert raised.value.writer.device == EMPTY.device
+    with pytest.raises(ForgedError):
+        read_manifest((encoded, bytes(64)))
+
+
+def test_a_manifest_of_the_first_protocol_is_read() -> None:
+    """It may lack the last field, and its confirmation says what its writer ran."""
+    earlier = msgspec.structs.replace(EMPTY, protocol=1)
+    encoded = msgspec.msgpack.encode(msgspec.structs.astuple(earlier)[:-1])
+
+    found = read_manifest((encoded, SIGNER.sign(Domain.FOLDER, encoded)))
+
+    assert (found, confirmation_of(found).protocol) == (earlier, 1)

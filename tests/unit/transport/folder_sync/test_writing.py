@@ -23,6 +23,7 @@ from transport.folder_sync.writing import (
     lacking,
     mergeable,
 )
+from transport.protocol import PROTOCOL
 
 SIGNERS = [SigningKey(bytes([number]) * 32) for number in range(3)]
 ME = device_id(SIGNERS[0].public_key)
@@ -46,7 +47,7 @@ def manifests(draw: st.DrawFn) -> Manifest:
     parts = st.lists(st.builds(StoredFile, names, st.integers(1, 10_000)), min_size=1)
     checkpoint = st.builds(CheckpointFiles, vectors, parts.map(tuple))
     return Manifest(
-        version=1,
+        protocol=PROTOCOL,
         space=bytes(16),
         public_key=draw(st.sampled_from(SIGNERS)).public_key,
         number=draw(st.integers(0, 5)),

@@ -12,11 +12,13 @@ from transport.pairing.circle_ticket import (
     MAX_TICKET_CHARACTERS,
     PREFIX,
     Ticket,
+    decode_ticket,
     format_ticket,
     parse_ticket,
     reachable,
     secret_hash,
 )
+from transport.protocol import PROTOCOL
 
 TEXT = format_ticket(TICKET)
 
@@ -66,10 +68,19 @@ def test_a_later_version_is_named() -> None:
     class Later(msgspec.Struct, array_like=True):
         version: int
 
-    text = format_ticket(Later(3))  # type: ignore[arg-type]  # another program's
+    text = format_ticket(Later(PROTOCOL + 1))  # type: ignore[arg-type]  # another program's
 
     with pytest.raises(InvalidError, match="update"):
         parse_ticket(text)
+
+
+def test_an_earlier_protocol_is_named_but_a_waiting_request_goes_on() -> None:
+    """A pasted ticket is refused, and a stored one is still read."""
+    earlier = msgspec.structs.replace(parse_ticket(TEXT), protocol=1)
+
+    with pytest.raises(InvalidError, match="ask its sender to update"):
+        parse_ticket(format_ticket(earlier))
+    assert decode_ticket(format_ticket(earlier)) == earlier
 
 
 def test_two_secrets_have_two_hashes() -> None:

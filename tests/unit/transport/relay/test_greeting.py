@@ -10,7 +10,7 @@ import pytest
 from crdt.errors import MalformedError
 from crdt.ids import SpaceId
 from tests.support.links.relay_visits import RELAY_KEYS
-from transport.frame_codec import UnknownVersionError
+from transport.protocol import PROTOCOL, OtherProtocolError
 from transport.relay import greeting, receiving, visiting
 from transport.relay.allowances import allowances_of
 from transport.relay.greeting import (
@@ -112,29 +112,16 @@ def test_the_page_says_what_the_code_does() -> None:
     assert VECTORS["EnterSpace"] in PAGE.replace("\n", "").replace(" ", "")
 
 
-def test_a_later_version_is_told_from_malformed_bytes() -> None:
-    """A device knows whether an update of the program would help."""
-    with pytest.raises(UnknownVersionError):
-        read_welcome(msgspec.msgpack.encode([2, b"something new"]))
-    with pytest.raises(MalformedError):
-        read_welcome(msgspec.msgpack.encode([1, b"something old"]))
+@pytest.mark.parametrize("protocol", [1, PROTOCOL + 1])
+def test_another_protocol_is_told_from_malformed_bytes(protocol: int) -> None:
+    """A device knows whether an update would help, and whose."""
+    with pytest.raises(OtherProtocolError) as other:
+        read_welcome(msgspec.msgpack.encode([protocol, b"anything"]))
+    with pytest.raises(MalformedError) as malformed:
+        read_welcome(msgspec.msgpack.encode([PROTOCOL, b"anything"]))
 
-
-def test_a_relay_without_boxes_is_understood() -> None:
-    """The answer of an earlier relay gives no allowances."""
-    assert read_answer(bytes.fromhex("9100")) == SpaceEntered()
-
-
-def test_boxes_of_earlier_programs_are_understood() -> None:
-    """An earlier device proves nothing of its person, and an earlier relay neither."""
-    key = RELAY_KEYS.signing_key()
-    signature = sign_exporter(key, Signer.BOX, EXPORTER)
-    visit = [3, key.public_key, signature, ALLOWANCES[0]]
-
-    entered = read_visit(msgspec.msgpack.encode(visit))
-
-    assert entered == EnterBox(key.public_key, signature, ALLOWANCES[0])
-    assert read_answer(bytes.fromhex("9105")) == BoxEntered()
+    assert other.value.is_older == (protocol == 1)
+    assert not isinstance(malformed.value, OtherProtocolError)
 
 
 def test_packets_are_found_however_bytes_arrive() -> None:

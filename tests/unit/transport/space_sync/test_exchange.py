@@ -14,6 +14,7 @@ from tests.support.links.links import MemoryLink, memory_pair
 from tests.support.simulation.device import SPACE, device_id
 from tests.support.simulation.model_replica import ModelReplica
 from transport.link import LinkClosedError
+from transport.protocol import PROTOCOL
 from transport.session_runner import MAX_WAITING_BYTES
 from transport.space_sync.actions import (
     Checkpoint,
@@ -213,8 +214,9 @@ async def test_what_cannot_be_kept_ends_the_exchange(
 @pytest.mark.parametrize(
     ("frame", "cause"),
     [
-        (b"\x02later", EndCause.VERSION),
-        (b"\x01\xff", EndCause.MALFORMED),
+        (bytes([PROTOCOL + 1]) + b"later", EndCause.PEER_NEWER),
+        (b"\x01earlier", EndCause.PEER_OLDER),
+        (bytes([PROTOCOL, 0xFF]), EndCause.MALFORMED),
         (encode(Acknowledge(0, {})), EndCause.OUT_OF_PLACE),
     ],
 )

@@ -9,11 +9,10 @@ from hypothesis import strategies as st
 
 from crdt.errors import MalformedError
 from crdt.ids import CircleId, DeviceId, SpaceId
-from transport.frame_codec import FIRST_IGNORABLE_KIND, UnknownVersionError
 from transport.link import MAX_FRAME_BYTES
+from transport.protocol import PROTOCOL, OtherProtocolError
 from transport.space_sync.frames import (
     MAX_DEVICES,
-    VERSION,
     Acknowledge,
     Addresses,
     AnnouncedCircles,
@@ -70,7 +69,7 @@ FRAMES: list[Frame] = [
     CheckpointPart(bytes(16), 0, 2, b"part"),
     GraphDigest(bytes(32), bytes(64)),
     Changed(Condition.DISK_FULL),
-    Bye(Farewell.RESERVED),
+    Bye(Farewell.CLOSING),
     CheckpointOffer(),
     CheckpointAccept(),
     Presence(b"x"),
@@ -91,7 +90,7 @@ FRAMES: list[Frame] = [
 
 def raw(*elements: Any) -> bytes:
     """Return an array as a frame of this version."""
-    return bytes([VERSION]) + msgspec.msgpack.encode(elements)
+    return bytes([PROTOCOL]) + msgspec.msgpack.encode(elements)
 
 
 @pytest.mark.parametrize("frame", FRAMES, ids=lambda frame: type(frame).__name__)
@@ -110,32 +109,25 @@ def test_elements_at_the_end_may_lack() -> None:
     assert decode(raw(*elements[:-1])) == msgspec.structs.replace(HELLO, partial=None)
 
 
-@pytest.mark.parametrize("kind", [80, 200, 255])
-@pytest.mark.parametrize("count", [0, 1, 20, 70_000])
-def test_unknown_kinds_that_may_be_ignored_are(kind: int, count: int) -> None:
-    """A later version may add what an older one passes over, of any length."""
-    assert decode(raw(kind, *[None] * count)) is None
-
-
-@pytest.mark.parametrize("kind", [13, FIRST_IGNORABLE_KIND - 1, 256, -1, "x", None])
-def test_other_unknown_kinds_are_refused(kind: object) -> None:
-    """What has to be understood, and what is no kind, ends the session."""
+@pytest.mark.parametrize("kind", [13, 63, 80, 256, -1, "x", None])
+def test_unknown_kinds_are_refused(kind: object) -> None:
+    """Both sides have the same protocol, so they know the same kinds."""
     with pytest.raises(MalformedError):
         decode(raw(kind, 1))
 
 
 def test_another_version_is_told_apart() -> None:
     """The version is looked at before anything else."""
-    for encoded in (b"", b"\x00", bytes([VERSION + 1]) + encode(HELLO)[1:]):
-        with pytest.raises(UnknownVersionError):
+    for encoded in (b"\x00", bytes([PROTOCOL + 1]) + encode(HELLO)[1:]):
+        with pytest.raises(OtherProtocolError):
             decode(encoded)
 
 
 @given(st.binary(max_size=300))
 def test_foreign_bytes_are_refused(content: bytes) -> None:
-    """Hostile bytes are a frame, are ignored, or raise `MalformedError`."""
+    """Hostile bytes are a frame, or raise `MalformedError`."""
     try:
-        decode(bytes([VERSION]) + content)
+        decode(bytes([PROTOCOL]) + content)
     except MalformedError:
         return
 

@@ -43,7 +43,6 @@ from transport.space_sync.actions import (
 )
 from transport.space_sync.frames import (
     MAX_DEVICES,
-    MAX_PART_BYTES,
     MAX_STATEMENTS_BYTES,
     Acknowledge,
     Bye,
@@ -354,7 +353,7 @@ def test_parts_come_in_order() -> None:
     session = opened()
     session.receive(CheckpointOffer(), 0)
     assert of_kind(session.checkpoint_admitted(0), CheckpointAccept)
-    first = CheckpointPart(bytes(16), 0, 3, bytes(MAX_PART_BYTES))
+    first = CheckpointPart(bytes(16), 0, 3, b"part")
 
     assert ended_by(session.receive(first, 0)) is None
     again = session.receive(first, 0)

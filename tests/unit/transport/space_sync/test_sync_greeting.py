@@ -8,13 +8,11 @@ from tests.support.links.sessions import (
     PEER,
     ROSTER,
     SPACE,
-    ended_by,
     hello,
     of_kind,
-    opened,
 )
-from transport.space_sync.actions import EndCause, Holdings, LoadStatements, SessionName
-from transport.space_sync.frames import Bye, Condition, Farewell, Hello, Statements
+from transport.space_sync.actions import Holdings, LoadStatements, SessionName
+from transport.space_sync.frames import Condition, Hello, Statements
 from transport.space_sync.session import SyncSession
 from transport.space_sync.states import State
 
@@ -40,10 +38,3 @@ def test_both_sides_compare_what_the_hellos_told() -> None:
         assert session.state is State.SYNCING
         assert of_kind(actions, LoadStatements) == [LoadStatements(changed.hashes)]
         assert not of_kind(actions, Statements)
-
-
-def test_the_reserved_farewell_means_that_the_peer_left() -> None:
-    """Programs once said it when another link took over."""
-    ended = ended_by(opened().receive(Bye(Farewell.RESERVED), 0))
-
-    assert ended is EndCause.PEER_LEFT

@@ -13,7 +13,6 @@ from crdt.envelopes.confirmation import (
     seal_confirmation,
 )
 from crdt.keys.space_keys import epoch_key
-from daemon.attachments.inventory import Inventory
 from daemon.sync.devices.status import SpaceState
 from tests.support.links.devices import Watched, watched
 from tests.support.links.relay_double import RelayDouble
@@ -25,8 +24,8 @@ from tests.support.replicas.replicas import (
     scratch_folder,
 )
 from tests.support.waiting import until
-from tests.unit.daemon.attachments.test_inventory import four_photos
 from tests.unit.daemon.sync.devices.test_relays import RELAY, SPACE, seen, write
+from transport.protocol import PROTOCOL
 from transport.space_sync.frames import Condition, Confirmed, KeepsConfirmations
 
 PHONE = identity(1).device
@@ -56,7 +55,9 @@ class Scene:
         holding = self.here.mesh.view.holding
         tag = digest_tag(EPOCH, holding.digest)
         roster = holding.roster.fingerprint
-        return Confirmation(time_ms, dict(holding.vector), roster, EPOCH.id, tag)
+        return Confirmation(
+            time_ms, dict(holding.vector), roster, EPOCH.id, tag, protocol=PROTOCOL
+        )
 
     async def show(self, *frames):
         """Let the relay send frames, and return when the device has handled them."""
@@ -123,20 +124,15 @@ async def test_only_what_the_device_signed_counts(scene):
     assert scene.here.overview.safe_on([MILL])[0][0] == 3
 
 
-async def test_an_older_version_confirms_no_attachments(scene):
-    """Such a device is not called safe, and nothing waits for it for ever."""
-    async with four_photos() as (home, _):
-        view = scene.here.mesh.view
-        others = view.other_devices
-        view.files = Inventory(home.attachments, lambda: others, lambda: None)
+async def test_a_device_is_synced_only_once_it_confirms_with_this_protocol(scene):
+    """The relay refuses an older device, so its changes cannot arrive."""
+    await scene.show(KeepsConfirmations(), sealed(replace(scene.truth(), protocol=1)))
+    assert (scene.phone.is_safe, scene.phone.is_synced) == (True, False)
+    assert f"Update Fractality on {scene.phone.name}." in scene.phone.fix
+    assert scene.here.overview.state() is not SpaceState.SYNCED
 
-        await scene.show(KeepsConfirmations(), sealed(scene.truth()))
-        assert (scene.phone.is_safe, scene.phone.is_synced) == (False, True)
-        assert scene.phone.files.unconfirmed == 4
-
-        updated = replace(scene.truth(START_MS), files=view.files.confirmed(EPOCH))
-        await scene.show(sealed(updated))
-        assert scene.phone.is_safe
+    await scene.show(sealed(scene.truth(START_MS)))
+    assert (scene.phone.is_synced, scene.phone.cause) == (True, None)
 
 
 async def test_an_old_confirmation_says_nothing_of_today(scene):
@@ -197,14 +193,15 @@ async def test_a_removed_device_confirms_nothing(scene):
     assert not scene.phone.is_safe
 
 
-async def test_a_confirmation_is_left_once_and_never_at_an_old_relay(scene):
+async def test_a_confirmation_is_left_once_and_after_those_of_the_relay(
+    scene,
+):
     """Neither one that comes nor time makes a device leave another one."""
     confirmations = scene.here.mesh.confirmations
     await scene.show(sealed(replace(scene.truth(), held={})))
     confirmations.hurry()
     await scene.show()
     assert scene.left == []
-    assert "too old to tell" in scene.phone.cause
 
     await scene.show(KeepsConfirmations())
     await until(lambda: scene.left)

@@ -19,6 +19,7 @@ from daemon.sync.devices.status import (
     BrokenOff,
     DiskFull,
     KeyMissing,
+    OtherProtocol,
     PeerStatus,
     SpaceState,
     Stopped,
@@ -35,6 +36,7 @@ from transport.dialing.reasons import (
     NoRoute,
     Reason,
 )
+from transport.protocol import PROTOCOL
 from transport.space_sync.actions import (
     CheckpointProgress,
     Compared,
@@ -311,7 +313,7 @@ def test_a_relay_with_everything_explains_more_than_a_missing_route() -> None:
     """Devices that meet only there are in no trouble; who is refused still is."""
     record, relay = PeerRecord(), ByRelays("relay.example:7375")
     for reason, trouble in (
-        (NoRoute(3, 0, 0), AtRelay("relay.example:7375", has_confirmed=False)),
+        (NoRoute(3, 0, 0), AtRelay("relay.example:7375")),
         (DialRefused(0), Unlinked(DialRefused(0))),
     ):
         assert record.status(MEMBER, HERE, None, reason, relay).trouble == trouble
@@ -339,3 +341,36 @@ def test_only_a_hello_lowers_the_vector_of_a_peer():
 
     tell(record, [GREETED, {PHONE: 4}])
     assert record.vector == {PHONE: 4}
+
+
+@pytest.mark.parametrize("cause", [EndCause.PEER_OLDER, EndCause.PEER_NEWER])
+def test_a_refused_device_is_not_synced_until_it_greets(cause):
+    """Equal graphs do not help: its next changes cannot arrive."""
+    record = PeerRecord(dict(HERE.vector), 1, in_step_at=HERE.vector)
+    record.session_ended(cause)
+
+    status = record.status(MEMBER, HERE, None, Dialling(0))
+    assert status.trouble == OtherProtocol(is_older=cause is EndCause.PEER_OLDER)
+    assert (status.is_synced, status.has_fault) == (False, True)
+
+    record.note(Greeted(Condition.READY), HERE.vector)
+    status = record.status(MEMBER, HERE, "webrtc", Linked(0))
+    assert (status.trouble, status.is_synced) == (None, True)
+
+
+def test_an_older_device_that_is_not_reached_has_both_causes():
+    """It may have been updated, and then only the second one is left to mend."""
+    reason = NoRoute(3, 0, 0)
+
+    status = PeerRecord(protocol=1).status(MEMBER, HERE, None, reason)
+
+    assert status.trouble == OtherProtocol(is_older=True, unreached=Unlinked(reason))
+
+
+def test_a_manifest_from_before_an_update_does_not_undo_it():
+    """It stays in a folder that its device no longer uses."""
+    record = PeerRecord(protocol=PROTOCOL)
+
+    record.note_signed_protocol(1)
+
+    assert record.protocol == PROTOCOL
