@@ -30,10 +30,11 @@ from daemon.api.page import refusal_page
 from daemon.api.problems import NAMED_SPACE, ProblemError, problem_response
 from daemon.api.service import ScopedService, Service
 from daemon.api.shapes import NoQuery, TicketQuery
-from daemon.core.faults import decoding_fault, places
+from daemon.core.faults import decoding_fault
 from daemon.core.home.space_commands import with_space
 from daemon.spaces.spaces import SharedSpace
 from fractality_client.messages import Message, message_enc_hook
+from transport.containment import places
 
 logger = logging.getLogger(__name__)
 

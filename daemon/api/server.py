@@ -17,8 +17,8 @@ from daemon.api.origins import add_cors_headers
 from daemon.api.page import add_manual, add_page
 from daemon.api.routing import Route, aiohttp_handler, guard
 from daemon.api.service import ServedHome, Service
-from daemon.core.faults import places
 from fractality_client import platform
+from transport.containment import places
 from transport.dialing.endpoint import PortInUseError
 from transport.lifetime import RunningPart
 

@@ -47,7 +47,8 @@ def post_note(author, member):
     ticket = ask(author, "POST", f"{CIRCLE}/invites", {})["ticket"]
     ask(member, "POST", "/v1/circles/join", {"ticket": ticket, "alias": "Ben"})
     route = f"{CIRCLE}/note-posts"
-    (row,) = ask(author, "POST", f"{route}/preview", {"keys": ["notes/Canon"]})["items"]
+    rows = ask(author, "POST", f"{route}/preview", {"folder": "notes"})["items"]
+    (row,) = (each for each in rows if each["title"] == "Canon")
     item = {name: row[name] for name in ("key", "title", "excerpt", "digest")}
     ask(author, "POST", route, {"items": [item], "with_excerpts": True})
 

@@ -34,8 +34,8 @@ from crdt.store.circles.circles import delete_checked, read_checked, write_check
 from crdt.store.database import Connection
 from daemon.circles.records.records import CircleRecords
 from daemon.circles.records.store import CircleStore
-from daemon.core.faults import places
 from fractality_client.messages import Message, message_of
+from transport.containment import places
 from transport.lifetime import RunningPart, run_apart
 from transport.waiting import wait_at_most
 

@@ -47,10 +47,10 @@ from daemon.circles.members.participation import ParticipationDeps
 from daemon.circles.members.waiting_joins import WaitingJoinDeps, WaitingJoins
 from daemon.circles.records.opening import begin_circle, open_circle
 from daemon.circles.records.store import CircleStore
-from daemon.core.faults import places
 from daemon.sync.connections.calling import ENROL, SIGNAL
 from daemon.sync.connections.mesh_listener import MeshListener
 from fractality_client.messages import Message
+from transport.containment import places
 from transport.dialing.endpoint import Handler
 from transport.lifetime import RunningPart, ended_with
 from transport.links.switchboard import Switchboard

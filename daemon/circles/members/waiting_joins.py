@@ -26,11 +26,11 @@ from daemon.circles.members.joining import (
     join_at_topic,
 )
 from daemon.circles.records.store import CircleStore
-from daemon.core.faults import places
 from daemon.sync.pairing.invitation_topics import clients_for
 from daemon.sync.store_and_forward.box_client import BoxClient, ReachBox, entered
 from daemon.sync.store_and_forward.visits import Visits
 from fractality_client.messages import message_of
+from transport.containment import places
 from transport.ntfy.servers import servers_in
 from transport.pairing.circle_joining import (
     REFUSAL_TEXTS,

@@ -35,7 +35,6 @@ from crdt.ids import FIRST_DERIVED_CLIENT, NodeKey
 from crdt.replica.commands.outcome import Outcome
 from crdt.yjs.client_aliases import alias, large_clients, reads_alike
 from crdt.yjs.update import EMPTY_UPDATE
-from daemon.core.faults import places
 from daemon.sync.live.aliases import hide_clients
 from daemon.sync.live.awareness import Awareness, AwarenessSource
 from daemon.sync.live.editor import (
@@ -61,6 +60,7 @@ from daemon.sync.live.y_protocol import (
     encode_message,
     encode_presences,
 )
+from transport.containment import places
 
 logger = logging.getLogger(__name__)
 

@@ -24,11 +24,11 @@ from crdt.store.database import Database
 from crdt.store.key_sources import StoreKey
 from crdt.store.sources.waiting_folders import read_waiting_folders
 from daemon.core.clocks import Clocks
-from daemon.core.faults import places
 from daemon.core.home.device_setup import resume_folders
 from daemon.core.home.home_exchange import former_stores
 from daemon.core.home.setup import load_secrets
 from daemon.core.writer.owner import Owner
+from transport.containment import places
 
 logger = logging.getLogger(__name__)
 

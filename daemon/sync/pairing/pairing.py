@@ -23,10 +23,10 @@ from crdt.errors import ConflictError, FractalityError, PeerError, RefusedError
 from crdt.ids import format_id
 from crdt.keys.crypto import device_id
 from crdt.roster.roster import Role
-from daemon.core.faults import places
 from daemon.sync.pairing.afar import WaitingAtRelays
 from daemon.sync.pairing.invitation_topics import InvitationTopics
 from fractality_client.messages import Message
+from transport.containment import places
 from transport.dialing.endpoint import network_of
 from transport.pairing.causes import describe_invitation
 from transport.pairing.invitation_text import INVITATION_SECRET_BYTES

@@ -6,7 +6,8 @@ import msgspec
 import pytest
 
 from crdt.errors import InvalidError
-from daemon.core.faults import NotJsonError, decoding_fault, places
+from daemon.core.faults import NotJsonError, decoding_fault
+from transport.containment import places
 
 
 class Inner(msgspec.Struct, forbid_unknown_fields=True):
