@@ -7,7 +7,7 @@ import msgspec
 
 from crdt.errors import FractalityError, InvalidError, RefusedError, decoder_message
 from fractality_client.messages import Message
-from transport.containment import places as places  # a re-export
+from transport.containment import places
 
 _PLACE: Final = re.compile(r" - at `(?:key in )?\$\.?([^`]*)`$")
 _NAMED: Final = re.compile(r"field `([^`]+)`")
