@@ -1,4 +1,4 @@
-"""Compares Fractality with 0.9.0 and Yjs: `python -m bench.compare`.
+"""Compares Fractality with 0.10.0 and Yjs: `python -m bench.compare`.
 
 All do the same work in turns, a few times. Prints a table in Markdown.
 """
@@ -23,8 +23,8 @@ from bench.process import PROGRAM
 from bench.report import machine, rounded
 
 NODES: Final = 10_000
-RELEASE: Final = "a583cb99"
-"""The commit of 0.9.0."""
+RELEASE: Final = "dee49cae"
+"""The commit of 0.10.0."""
 _RELEASED: Final = Path(sys.prefix, "releases", RELEASE, "bin", "fractality")
 CONTENDERS: Final = {
     "Fractality": Contender(PROGRAM),

@@ -9,8 +9,8 @@ import sys
 from itertools import count
 from pathlib import Path
 
+from daemon.core.home.migrations.upgrade import upgrade_home
 from daemon.core.home.setup import open_key
-from daemon.core.home.upgrade import upgrade_home
 
 _CHANGES = {"os.mkdir", "os.remove", "os.rename", "os.rmdir", "os.chmod"}
 

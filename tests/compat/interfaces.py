@@ -133,10 +133,7 @@ if __name__ == "__main__":
     sys.path[0] = str(Path.cwd())
     folder = Path(sys.argv[1])
     folder.mkdir()  # never anew
-    parts = [openapi, commands]
-    if Path("fractality_client").exists():
-        parts += [client, tools, line_kinds, lines]
-    for part in parts:
+    for part in (openapi, commands, client, tools, line_kinds, lines):
         (folder / f"{part.__name__}.json").write_text(
             json.dumps(part(), indent=0) + "\n"
         )

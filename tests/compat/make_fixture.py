@@ -19,9 +19,9 @@ from tests.compat.fixtures import FIXTURES, NOT_COPIED, answers, graph
 from tests.compat.make_features import make_features
 from tests.compat.make_posting import WITH_MULTILINGUAL, make_posting
 from tests.compat.make_sharing import make_sharing
+from tests.compat.make_unsent import WITH_GRANITE, make_unsent
 from tests.compat.make_vault import make_vault
 from tests.compat.programs import (
-    SECOND_RELEASE,
     WITH_MODEL,
     Program,
     ask,
@@ -34,10 +34,13 @@ from tests.support.daemons.device_groups import QUIET, start, wait_in_step
 from tests.support.relay.backups import released_commands, run_in_shell
 from tests.support.replicas.replicas import scratch_folder
 
-FIRST = "52c76a9"
-"""It had no relays, folders, attachments and programs."""
 MILL = "# The mill 🌾\n\nIt grinds rye.\nThe wheel is of oak.\nNobody lives there.\n"
 ODD_KEYS = ("Buy paint", "notes/Übung: 一?", "Tea", "tea", "a" * 255)
+AT_FIXED_PLACE = {
+    "sharing": make_sharing,
+    "posting": make_posting,
+    "unsent": make_unsent,
+}
 
 
 def begin_long_ago(program, home):
@@ -81,26 +84,17 @@ def write_graph(daemon):
         ask(daemon, "POST", node_path(key, "/pulse"), {"energy": 3})
 
 
-def write_what_only_the_first_accepted(daemon):
-    assert daemon.api.put_edge("mill", "mill", type="turns").status == 201
-    assert daemon.api.put_edge("weir", "roof", weight=-2).status == 201
-    assert daemon.api.put_edge("weir", "barn", weight=5000).status == 201
-    assert daemon.api.put_node("blank", " ").status == 201
-
-
-def found_circle(ada, ben, *, publishes, **wishes):
-    founding = {"name": "The old mill", "alias": "Ada", **wishes}
+def found_circle(ada, ben, relay):
+    founding = {"name": "The old mill", "alias": "Ada", "open_at": relay.invitation}
     route = f"/v1/circles/{ask(ada, 'POST', '/v1/circles', founding)['id']}"
     ticket = ask(ada, "POST", f"{route}/invites", {})["ticket"]
-    joining = {"ticket": ticket, "alias": "Ben"}
-    joining |= {"accepts_reader": True} if "open_at" in wishes else {}
+    joining = {"ticket": ticket, "alias": "Ben", "accepts_reader": True}
     ask(ben, "POST", "/v1/circles/join", joining)
-    if publishes:
-        ben.api.put_node("mill", "A mill by the river that is old")
-        for each in (ada, ben):
-            ask(each, "PUT", f"{route}/contributions/mill")
-        told = f"{route}/contributions"
-        wait_until(lambda: len(ada.api.get(told, mine="false")["items"]) == 2)
+    ben.api.put_node("mill", "A mill by the river that is old")
+    for each in (ada, ben):
+        ask(each, "PUT", f"{route}/contributions/mill")
+    told = f"{route}/contributions"
+    wait_until(lambda: len(ada.api.get(told, mine="false")["items"]) == 2)
 
 
 def use_all_else(program, laptop, relay, work):
@@ -123,8 +117,7 @@ def keep_places(program, laptop, relay, work, out):
 
     def have_all():
         listed = program.run(laptop.home, "relay", "list").stdout
-        is_synced = "in sync" in listed or "in step" in listed  # up to 0.5.0
-        return is_synced and "has all changes" in listed
+        return "in sync" in listed and "has all changes" in listed
 
     wait_until(have_all)
     wait_until(lambda: relay.sql("SELECT count(*) FROM open_circles.contribution") == 2)
@@ -168,28 +161,22 @@ def write_on_phone(phone):
 
 
 def make(commit, work, out, ending):
-    program, is_first = released(commit), commit == FIRST
-    variables = {} if is_first else WITH_MODEL
+    program = released(commit)
     (out / "words").write_text(begin_long_ago(program, work / "laptop") + "\n")
-    laptop = program.serve(ending, work / "laptop", **variables)
+    laptop = program.serve(ending, work / "laptop", **WITH_MODEL)
     wait_until(lambda: any(laptop.home.glob("*.archive")))
     write_graph(laptop)
     program.join(laptop, work / "phone")
     phone = program.serve(ending, work / "phone")
     program.init(work / "ben")
-    ben = program.serve(ending, work / "ben", **variables)
+    ben = program.serve(ending, work / "ben", **WITH_MODEL)
     wait_in_step(laptop, phone)
     write(phone, "weir", "It turns 12 kW.\n")
-    if is_first:
-        write_what_only_the_first_accepted(laptop)
-        found_circle(laptop, ben, publishes=False)
-        wait_in_step(laptop, phone)
-    else:
-        relay = program.relay(ending, work / "relay", "--open-circles")
-        use_all_else(program, laptop, relay, work)
-        found_circle(laptop, ben, publishes=True, open_at=relay.invitation)
-        wait_until(lambda: graph(laptop.api.export()) == graph(phone.api.export()))
-        keep_places(program, laptop, relay, work, out)
+    relay = program.relay(ending, work / "relay", "--open-circles")
+    use_all_else(program, laptop, relay, work)
+    found_circle(laptop, ben, relay)
+    wait_until(lambda: graph(laptop.api.export()) == graph(phone.api.export()))
+    keep_places(program, laptop, relay, work, out)
     assert phone.stop() == ben.stop() == 0
     write_on_laptop(laptop)
     keep(laptop, out)
@@ -205,16 +192,11 @@ def make(commit, work, out, ending):
     start(laptop), start(phone)
     wait_until(lambda: laptop.api.space()["digest"] == phone.api.space()["digest"])
     (out / "merged.jsonl").write_bytes(laptop.api.export())
-    if is_first:  # the next release failed in the middle of its upgrade
-        shutil.copytree(out / "laptop", work / "halfway")
-        tried = released(SECOND_RELEASE).run(work / "halfway", "run", check=False)
-        assert "cannot be read" in tried.stderr
-        shutil.copytree(work / "halfway", out / "halfway", ignore=NOT_COPIED)
 
 
 def link_models(work):
     """Name the models by links in `work`, since a store keeps the path of its model."""
-    for variables in (WITH_MODEL, WITH_MULTILINGUAL):
+    for variables in (WITH_MODEL, WITH_MULTILINGUAL, WITH_GRANITE):
         model = Path(variables["FRACTALITY_MODEL"])
         (work / model.name).symlink_to(model)
         variables["FRACTALITY_MODEL"] = str(work / model.name)
@@ -230,8 +212,8 @@ def main(commit):
         features = work / "features", work / "out" / "features"
         make_features(released(commit), *features, ending)
         make_vault(released(commit), work / "vault", work / "out" / "vault", ending)
-        for name, make_folder in (("sharing", make_sharing), ("posting", make_posting)):
-            with ExitStack() as own_ending:  # both need the fixed place
+        for name, make_folder in AT_FIXED_PLACE.items():
+            with ExitStack() as own_ending:  # each needs the fixed place
                 make_folder(released(commit), work / "out" / name, own_ending)
         shutil.copytree(work / "out", Path(FIXTURES, commit), dirs_exist_ok=True)
 

@@ -91,13 +91,12 @@ def matches(daemon):
     }
 
 
-def share_family(program, desk, tablet):
+def share_family(program, desk, tablet, files):
     """Add the vault on both devices, share `family`, and return the space's id."""
-    save(desk, FILES | WITHHELD | {".fractalityignore": "/family/Lawyer.md\n"})
     vault(tablet).mkdir(parents=True)
     for each in (desk, tablet):
         program.run(each.home, "folder", "add", vault(each), "--source", "notes")
-    wait_until(lambda: files_of(tablet) == FILES)
+    wait_until(lambda: files_of(tablet) == files)
     sharing = "--json", "space", "share", vault(desk) / "family", "--as", "Ada", "--yes"
     space = json.loads(program.run(desk.home, *sharing).stdout)["space"]
     wait_until((vault(tablet) / "family" / ".fractality-space").exists)
@@ -185,7 +184,8 @@ def make_posting(program, out, ending):
     tablet = program.serve(ending, work / "tablet")
     program.init(work / "ben")
     ben = program.serve(ending, work / "ben", **WITH_MULTILINGUAL)
-    said["space"] = space = share_family(program, desk, tablet)
+    save(desk, FILES | WITHHELD | {".fractalityignore": "/family/Lawyer.md\n"})
+    said["space"] = space = share_family(program, desk, tablet, FILES)
     program.init(work / "cleo")
     use_circle(desk, ben, program.serve(ending, work / "cleo", **WITH_MULTILINGUAL))
     wait_calm(desk, tablet)

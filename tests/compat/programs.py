@@ -23,7 +23,8 @@ RELEASE_0_6 = "de7ff7c9"
 RELEASE_0_7 = "d4277381"
 RELEASE_0_8 = "0e3e74fa"
 RELEASE_0_9 = "a583cb99"
-LAST_RELEASE = RELEASE_0_9
+RELEASE_0_10 = "dee49cae"
+LAST_RELEASE = RELEASE_0_10
 """For what has to hold with any release. A test of one release's ways names it."""
 RELEASES = {
     SECOND_RELEASE: None,
@@ -35,6 +36,7 @@ RELEASES = {
     RELEASE_0_7: "0.7.0",
     RELEASE_0_8: "0.8.0",
     RELEASE_0_9: "0.9.0",
+    RELEASE_0_10: "0.10.0",
 }
 """Those whose fixtures have today's layout, and their versions."""
 MODEL = Path(sys.prefix, "share", "fractality", "models", "english")

@@ -12,8 +12,8 @@ import pytest
 
 from crdt.store.database import connect, is_outdated
 from daemon.core.home.home_exchange import install_joined_device
+from daemon.core.home.migrations.upgrade import upgrade_home
 from daemon.core.home.setup import open_key
-from daemon.core.home.upgrade import upgrade_home
 from tests.compat.fixtures import FIXTURES, answered, answers, copied, graph, trash
 from tests.compat.programs import TODAY, ask, read, write
 from tests.support.daemons.daemons import (

@@ -10,7 +10,7 @@ import pytest
 from daemon.notes.imports import read_lines
 from tests.compat import growth, interfaces
 from tests.compat.fixtures import FIXTURES
-from tests.compat.programs import RELEASE_0_5, RELEASE_0_7, RELEASES
+from tests.compat.programs import LAST_RELEASE, RELEASE_0_10, releases_since
 
 COMPARISONS = {
     "openapi": growth.of_openapi,
@@ -19,35 +19,14 @@ COMPARISONS = {
     "tools": growth.of_schemas,
     "line_kinds": growth.of_schemas,
 }
-DECIDED = {
-    ("52c76a9", "openapi"): {
-        "GET /v1/nodes/{key}/resonant 200 can be of the type object now",
-        "GET /v1/nodes/{key}/resonant 200 has another type",
-        "GET /v1/search 200 can be of the type object now",
-        "GET /v1/search 200 has another type",
-        "GET /v1/patterns query.window has another pattern",  # no line break at its end
+REMOVED = {
+    (RELEASE_0_10, "openapi"): {
+        "GET /v1/circles/{id}/guests/report query.method has a narrower minimum",
+        "GET /v1/circles/{id}/report query.method has a narrower minimum",
     },
-    ("52c76a9", "commands"): {"fractality pulse 2 is gone"},  # but it is understood
+    (RELEASE_0_10, "commands"): {"fractality run --relay is gone"},
 }
-"""Where 501b8976 differs from the first release, it stands. CHANGELOG.md says so."""
-OTHER_SCHEMAS = {
-    "GET /v1/daily-notes/template 200 no longer refers to DailyTemplate": (
-        "badd9df9",
-        RELEASE_0_5,
-    ),
-    "POST /v1/import/paths body no longer refers to FolderPaths": (
-        "badd9df9",
-        RELEASE_0_5,
-    ),
-    "DELETE /v1/devices/{id} 200 no longer refers to DeviceDocument": (
-        "52c76a9",
-        *[*RELEASES][: [*RELEASES].index(RELEASE_0_7)],
-    ),
-}
-"""Changed before names were promised, with the releases that had the former name.
-
-docs/reference/compatibility.md lists them.
-"""
+"""What was taken away on purpose. CHANGELOG.md says so."""
 GOLDEN = [
     (path.parts[-3], path.stem)
     for path in sorted(FIXTURES.glob("*/interfaces/*.json"))
@@ -69,13 +48,10 @@ def test_an_interface_has_only_grown(commit, name):
     """Routes, commands, names of the client, tools, and the kinds of lines."""
     found = set(COMPARISONS[name](golden(commit, name), today(name)))
 
-    decided = DECIDED.get((commit, name), set())
-    if name == "openapi":
-        decided = decided | {e for e, had in OTHER_SCHEMAS.items() if commit in had}
-    assert found == decided
+    assert found == REMOVED.get((commit, name), set())
 
 
-@pytest.mark.parametrize("commit", RELEASES)
+@pytest.mark.parametrize("commit", releases_since(RELEASE_0_10))
 def test_the_lines_of_a_release_are_read_with_all_they_say(commit):
     """Their kinds are names of classes, so that a rename would break programs."""
     lines = golden(commit, "lines")
@@ -152,7 +128,7 @@ def test_a_break_is_found(name, path, value, said):
     else:
         inner[path[-1]] = value
 
-    found = COMPARISONS[name](golden("501b8976", name), broken)
+    found = COMPARISONS[name](golden(LAST_RELEASE, name), broken)
 
     assert any(said in each for each in found)
 

@@ -6,7 +6,13 @@ import subprocess
 import pytest
 
 from tests.compat.fixtures import FIXTURES
-from tests.compat.programs import LAST_RELEASE, RELEASE_0_5, REPOSITORY
+from tests.compat.programs import (
+    LAST_RELEASE,
+    RELEASE_0_5,
+    RELEASE_0_10,
+    RELEASES,
+    REPOSITORY,
+)
 
 MIGRATIONS = dict(
     line.split()[::-1]
@@ -39,8 +45,15 @@ def test_a_new_migration_comes_after_all_released_ones():
 
 
 def test_no_commit_has_changed_a_fixture():
-    """Files are added there, and that is all. So no hash can be adjusted to fit."""
-    frozen = "--", FIXTURES, FIXTURES.with_name("store-0.1")
+    """Files are added there, and that is all. So no hash can be adjusted to fit.
+
+    Only the interfaces before 0.10.0 were deleted: they are no stored data.
+    """
+    unpromised = [*RELEASES][: [*RELEASES].index(RELEASE_0_10)]
+    dropped = (
+        f":(exclude){FIXTURES / each}/interfaces" for each in ("52c76a9", *unpromised)
+    )
+    frozen = "--", FIXTURES, FIXTURES.with_name("store-0.1"), *dropped
     changes = "--name-only", "--no-renames", "--diff-filter=MD"
 
     assert git("log", "--format=", *changes, f"{RELEASE_0_5}..", *frozen) == b""

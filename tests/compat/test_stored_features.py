@@ -125,10 +125,14 @@ def test_a_round_with_guests_goes_on(kept):
         shown["texts"].sort(key=then["shown"]["texts"].index)  # each guest draws
         assert like(shown, then["shown"]) == then["shown"]
         desk = TODAY.serve(ending, kept.copy("desk"))
-        method = then["report"].get("method", 1)  # 0.6.0 had only one
-        for name, query in (("report", f"?method={method}"), ("proposals", "")):
-            found = desk.api.get(f"{GUESTS}/{name}{query}")
-            assert like(found, then[name]) == then[name]
+        report, proposals = (
+            desk.api.get(f"{GUESTS}/{e}") for e in ("report", "proposals")
+        )
+        assert like(proposals, then["proposals"]) == then["proposals"]
+        # 0.6.0 computed the rest of a report by a method that is gone.
+        names = then["report"] if "method" in then["report"] else ("turnout",)
+        for name in names:
+            assert like(report[name], then["report"][name]) == then["report"][name]
 
         guest = park.guest()
         assert park.use_code(guest, then["codes"][0]) == "used_code"

@@ -77,7 +77,9 @@ def on_disk(root):
 
 
 def problems(daemon):
-    return [e for e in attention(daemon) if e["level"] in ("problem", "question")]
+    """Return them, except that a device which is off has not been upgraded."""
+    found = (e for e in attention(daemon) if e["level"] in ("problem", "question"))
+    return [e for e in found if "an older version" not in e["cause"]]
 
 
 def check_nothing_private_is_synced(space, *daemons):

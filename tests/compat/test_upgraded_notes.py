@@ -8,6 +8,7 @@ import hashlib
 import json
 
 from tests.compat.programs import (
+    LAST_RELEASE,
     RELEASE_0_5,
     RELEASE_0_6,
     RELEASE_0_8,
@@ -20,7 +21,7 @@ from tests.compat.programs import (
     write,
 )
 from tests.support.daemons.daemons import node_path, wait_until
-from tests.support.daemons.device_groups import wait_in_step
+from tests.support.daemons.device_groups import peer_port, restore, start, wait_in_step
 from tests.support.daemons.households import (
     codes,
     files_of,
@@ -275,18 +276,13 @@ def test_old_twins_are_retired_and_the_space_is_offered(ending):
     ada, desk = two_devices(RELEASE_0_6, house.folder, ending)
     save(ada, {f"family/{name}.md": f"{name}\n" for name in ("a", "b", "c", "d")})
     vault(desk).mkdir(parents=True)
-    house.keep_vaults(ada, desk)
+    old = released(RELEASE_0_6)
+    for each in (ada, desk):
+        old.run(each.home, "folder", "add", vault(each), "--source", "notes")
     wait_until(lambda: files_of(desk) == files_of(ada))
     space = new_space(ada)
-    run(
-        ada,
-        "folder",
-        "add",
-        vault(ada) / "family",
-        "--space",
-        space,
-        "--share-existing",
-    )
+    sharing = "--space", space, "--share-existing"
+    old.run(ada.home, "folder", "add", vault(ada) / "family", *sharing)
     save(ada, {"family/a.md": "newer\n"})
     (vault(ada) / "family/c.md").unlink()
     save(desk, {"family/b.md": "b\nprivate line\n"})
@@ -307,4 +303,30 @@ def test_old_twins_are_retired_and_the_space_is_offered(ending):
             "family/d.md": "d\n",
             "family (not shared)/b.md": "b\nprivate line\n",
         }
+    )
+
+
+def test_a_backup_of_the_last_release_knows_its_own_vault(ending):
+    """A file that was deleted there since stays deleted. A fixture has only copies."""
+    house, old = ending.enter_context(household()), released(LAST_RELEASE)
+    words = old.init(house.folder / "lost")
+    lost = old.serve(ending, house.folder / "lost")
+    old.join(lost, house.folder / "desk")
+    desk = old.serve(ending, house.folder / "desk")
+    files = {"Diary.md": "Private.\n", "Roof.md": "400.\n", "Old.md": "Over.\n"}
+    root, _ = with_vaults((lost, desk), house.folder, files)
+    assert lost.stop() == desk.stop() == 0
+    old.run(start(lost).home, "backup", house.folder / "backup")
+    assert lost.stop() == 0
+    (root / "Old.md").unlink()
+    (root / "Roof.md").write_text("450.\n")
+
+    restore(house.folder / "new", house.folder / "backup", words)
+    new, desk = (TODAY.serve(ending, house.folder / e) for e in ("new", "desk"))
+    run(new, "peers", "--add", f"127.0.0.1:{peer_port(desk)}")
+    ask(new, "POST", "/v1/restore/resume", {"places": {}})
+
+    wanted = {"Diary.md": "Private.\n", "Roof.md": "450.\n"}
+    wait_until(
+        lambda: read_folder(root) == read_folder(house.folder / "there") == wanted
     )
