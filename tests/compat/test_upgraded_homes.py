@@ -1,8 +1,10 @@
 """An upgrade mends states of a home that no fixture has; the release makes them."""
 
+import base64
 import shutil
 import subprocess
 from pathlib import Path
+from random import Random
 
 import pytest
 
@@ -12,6 +14,7 @@ from tests.compat.programs import (
     RELEASE_0_6,
     RELEASE_0_7,
     RELEASE_0_8,
+    RELEASE_0_10,
     TODAY,
     WITH_MODEL,
     as_cases,
@@ -24,8 +27,11 @@ from tests.compat.test_erasing import LABEL, after, erasures
 from tests.compat.test_vectors import embeddings
 from tests.support.daemons.daemons import environment, wait_until
 from tests.support.daemons.device_groups import peer_port
+from tests.support.daemons.folder_groups import use
 from tests.support.daemons.pdfs import pdf_page
+from tests.support.relay.seen import wait_safe
 from tests.support.replicas.remains import in_home
+from tests.support.replicas.replicas import scratch_folder
 
 BODY = (
     "The mill grinds rye for the village. " * 20 + "\n\n" + "A **zebra** crosses. " * 11
@@ -149,3 +155,43 @@ def test_a_release_opens_its_store_again_after_an_upgrade(tmp_path, ending):
     assert graph(exported) == graph(
         (FIXTURES / RELEASE_0_5 / "phone.jsonl").read_bytes()
     )
+
+
+@pytest.mark.parametrize("way", ["connection", "relay", "folder"])
+def test_a_first_sync_that_a_long_note_has_stopped_ends(way, ending):
+    """0.10.0 made a checkpoint with a part that its connections refused."""
+    folder, old = ending.enter_context(scratch_folder()), released(RELEASE_0_10)
+    text = base64.b64encode(Random(0).randbytes(1_200_000)).decode()
+    old.init(folder / "laptop")
+    laptop = old.serve(ending, folder / "laptop")
+    laptop.api.put_node("drawing")
+    write(laptop, "drawing", text)
+    if way == "relay":
+        relay = old.relay(ending, folder / "relay")
+        ask(laptop, "POST", "/v1/relays", {"address": relay.invitation})
+        wait_until(lambda: "could not use" in laptop.log)
+    old.join(laptop, folder / "desk")
+    if way == "folder":
+        (folder / "drop").mkdir()
+        use(laptop, folder / "drop")
+        wait_until(lambda: laptop.api.get("/v1/folders")["items"][0]["complete"])
+    if way == "connection":
+        desk = old.serve(ending, folder / "desk")
+        wait_until(lambda: "malformed" in desk.log)
+        assert read(desk, "drawing") != text
+        assert desk.stop() == 0
+    assert laptop.stop() == 0
+
+    if way == "relay":
+        relay.stop()
+        relay = TODAY.relay(ending, relay.folder, f"--port={relay.port}")
+        laptop = TODAY.serve(ending, laptop.home)
+        wait_safe(laptop, relay)
+        assert laptop.stop() == 0
+    if way == "connection":
+        TODAY.serve(ending, laptop.home)
+    desk = TODAY.serve(ending, folder / "desk")
+    if way == "folder":
+        use(desk, folder / "drop")
+
+    wait_until(lambda: read(desk, "drawing") == text)
