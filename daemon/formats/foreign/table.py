@@ -303,21 +303,28 @@ def _decimal_marks(
     )
     told = {mark for marks in possible.values() if len(marks) == 1 for mark in marks}
     marks = {name: max(each) for name, each in possible.items() if each}
+    marks |= {name: "" for name in possible if name not in marks}
     for name, cell in doubtful.items():
-        if len(possible[name]) == 2:
-            marks[name] = min(told) if len(told) == 1 else "," if "," in cell else "."
-            if len(told) != 1 and marks[name] + header.sign not in (".,", ",;"):
-                reading.remarks.append(
-                    Message(
-                        "import.decimal_guessed",
-                        "In the column '{name}', {cell} was read as a number with"
-                        " decimal places. If it means thousands, save it without the"
-                        " separator.",
-                        name=name,
-                        cell=cell,
-                    )
+        if len(possible[name]) < 2:
+            continue
+        mark = "," if "," in cell else "."
+        if len(told) == 1:
+            marks[name] = min(told)
+        elif mark + header.sign in (".,", ",;"):  # spreadsheets pair them so
+            marks[name] = mark
+        else:
+            del marks[name]
+            reading.remarks.append(
+                Message(
+                    "import.number_ambiguous",
+                    "The column '{name}' stays text, because {cell} may have decimal"
+                    " places or thousands. To get numbers, save it without a thousands"
+                    " separator.",
+                    name=name,
+                    cell=cell,
                 )
-    return marks | {n: "" for n in possible if n not in marks}
+            )
+    return marks
 
 
 def _value(cell: str, mark: str | None) -> Any:

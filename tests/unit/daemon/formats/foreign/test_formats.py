@@ -70,6 +70,27 @@ def test_only_whole_columns_are_numbers():
     assert read.nodes["2"].metadata == {"size": 1200, "zip": "10115"}
 
 
+@pytest.mark.parametrize(
+    ("table", "value"),
+    [
+        ('Id,cost\n1,"12,500"\n', "12,500"),
+        ("Id;cost\n1;12.500\n", "12.500"),
+        ("Id\tcost\n1\t12,500\n", "12,500"),
+        ("Id\tcost\n1\t12.500\n", "12.500"),
+        ('Id,cost\n1,"12,500"\n2,0.5\n', 12500),
+        ('Id,cost,rate\n1,"12,500",0.5\n', 12500),
+        ("Id,cost\n1,12.500\n", 12.5),
+        ("Id;cost\n1;12,500\n", 12.5),
+    ],
+)
+def test_an_ambiguous_number_stays_text(table, value):
+    """Unless another cell, or the separator of the file, tells the decimal mark."""
+    read = Read("csv", table)
+
+    assert read.nodes["1"].metadata["cost"] == value
+    assert ("stays text" in read.remarks) == isinstance(value, str)
+
+
 def test_a_doubtful_number_is_told():
     """So is a weight that is no number."""
     assert "1,234" in Read("csv", 'Source,Target,Weight\na,b,"1,234"\n').remarks
