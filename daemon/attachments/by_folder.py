@@ -2,14 +2,17 @@
 
 Specification: docs/protocol/folder.md. Rules of this file:
 
-1. A device writes only files that another lacks, and reads only files that it lacks.
+1. A device writes the files that another lacks, and those of which it has the only
+   copy. It reads only files that it lacks.
 2. Texts sync in a separate task, so they never wait for a file.
 """
 
 import logging
-from collections.abc import AsyncIterator, Callable, Collection, Mapping
+from collections.abc import AsyncIterator, Callable, Collection, Mapping, Sequence
 from contextlib import suppress
 from typing import Final, Protocol
+
+import msgspec
 
 from crdt.errors import NotFoundError, PeerError, StoreError
 from crdt.keys.space_keys import EpochKey
@@ -17,14 +20,14 @@ from daemon.sync.store_and_forward.disk import FolderFault, FolderFaultError
 from daemon.sync.store_and_forward.sealed_folder import SealedFolder
 from transport.file_sync.fetching import WantedFile
 from transport.file_sync.frames import FileHash
-from transport.file_sync.plan import ROOM_BYTES, FileNeeds, FilePlan, plan_files
+from transport.file_sync.plan import FileNeeds, FilePlan, plan_files, within_room
 from transport.folder_sync.carried_files import (
     Wishes,
     by_nonce,
     encode_wishes,
-    found_parts,
     is_current,
     open_part,
+    part_count,
     part_nonce,
     read_wishes,
     seal_part,
@@ -55,6 +58,15 @@ class CarriedAttachments(Protocol):
         """Store a file durably; return whether its content matches `file`."""
 
 
+class OwedFiles(msgspec.Struct, frozen=True):
+    """The local attachments without which a transfer folder is not up to date."""
+
+    to_write: Sequence[FileHash] = ()
+    """The most urgent first."""
+    on_their_way: Sequence[FileHash] = ()
+    """Only copies that a connected device is about to get."""
+
+
 class FilesByFolder:
     """Syncs this device's attachments through one transfer folder."""
 
@@ -64,6 +76,7 @@ class FilesByFolder:
         files: CarriedAttachments,
         epochs: Callable[[], tuple[EpochKey, Callable[[bytes], EpochKey | None]]],
         wall_ms: Callable[[], int],
+        owed: Callable[[], OwedFiles] = OwedFiles,
     ) -> None:
         """`epochs` returns the current epoch key, and a lookup of epoch keys by id."""
         self._folder = folder
@@ -71,14 +84,27 @@ class FilesByFolder:
         self._files = files
         self._epochs = epochs
         self._wall_ms = wall_ms
+        self._owed = owed
+        self._nonces: dict[tuple[FileHash, int], list[bytes]] = {}
+        """The name prefixes of each file's parts, which are costly to derive."""
+        self._whole: set[FileHash] = set()
+        """The owed attachments that were whole in the folder after the last step."""
+        self.is_out_of_room = False
+        """Whether an owed attachment is too large, or the folder is full."""
         self._lists: dict[bytes, Wishes] = {}
         self._tried: dict[FileHash, int] = {}
         """When reading each file last failed, in milliseconds since 1970."""
         self._left: set[FileHash] = set()
         """The attachments that plans have wanted in the transfer folder."""
 
+    def count_missing(self) -> int:
+        """Count the owed attachments that are not in the folder."""
+        owed = self._owed()
+        return len({*owed.to_write, *owed.on_their_way} - self._whole)
+
     async def step(self) -> None:
-        """Read the files that this device lacks, then write the files others lack."""
+        """Read the files that this device lacks, then write the files that it owes."""
+        is_full = False
         try:
             await self._folder.look()
             await self._read_lists()
@@ -90,22 +116,40 @@ class FilesByFolder:
             await self._leave(plan.leave)
         except FolderFaultError as error:
             if error.fault is not FolderFault.FULL:
+                self._whole.clear()
                 return
-            plan = self._plan()
+            plan, is_full = self._plan(), True
         await self._tidy(plan)
+        names = by_nonce(self._folder.names)
+        self._whole = {
+            file
+            for file, size in plan.leave.items()
+            if all(self._parts(names, file, size))
+        }
+        self.is_out_of_room = is_full or not plan.keep.isdisjoint(
+            {*self._owed().to_write} - plan.leave.keys()
+        )
 
     def _plan(self) -> FilePlan:
         names, own = by_nonce(self._folder.names), self._folder.own
         others = (each for name, each in self._lists.items() if name not in own)
         asked = [FileHash(each) for each in wished(others, self._wall_ms())]
-        return plan_files(
-            FileNeeds(self._files.unreachable(), asked),
+        plan = plan_files(
+            FileNeeds(self._files.unreachable(), asked, self._owed().to_write),
             self._files.held_size,
-            lambda file: (
-                bool(names)
-                and all(found_parts(names, self._keys, file.hash, file.size))
-            ),
+            lambda file: bool(names) and all(self._parts(names, file.hash, file.size)),
         )
+        return msgspec.structs.replace(plan, leave=within_room(plan.leave))
+
+    def _parts(
+        self, names: Mapping[bytes, bytes], file: FileHash, size: int
+    ) -> list[bytes | None]:
+        """Return the name of each part of a file in the folder; None if missing."""
+        if (nonces := self._nonces.get((file, size))) is None:
+            nonces = self._nonces[file, size] = [
+                part_nonce(self._keys, file, at) for at in range(part_count(size))
+            ]
+        return [*map(names.get, nonces)]
 
     async def _read_lists(self) -> None:
         there = self._folder.manifests
@@ -122,9 +166,7 @@ class FilesByFolder:
         for file in files:
             if now_ms - self._tried.get(file.hash, 0) < _RETRY_MS:
                 continue
-            whole = [
-                *filter(None, found_parts(names, self._keys, file.hash, file.size))
-            ]
+            whole = [*filter(None, self._parts(names, file.hash, file.size))]
             self._tried[file.hash] = now_ms
             try:
                 if not await self._files.take(file, self._content(file.hash, whole)):
@@ -162,17 +204,13 @@ class FilesByFolder:
         }
 
     async def _leave(self, files: Mapping[FileHash, int]) -> None:
-        """Write the missing parts of `files` to the folder, while it has space."""
-        used = sum(size for _, size in self._folder.sizes)
+        """Write the missing parts of `files` to the folder."""
         names = by_nonce(self._folder.names)
         for file, size in files.items():
-            parts = found_parts(names, self._keys, file, size)
+            parts = self._parts(names, file, size)
             for index, name in enumerate(parts):
                 start = index * FILE_BYTES
                 end = min(size, start + FILE_BYTES)
-                used += 0 if name else end - start
-                if used > ROOM_BYTES:
-                    return
                 if name is None:
                     with suppress(NotFoundError, StoreError):  # it was just removed
                         await self._write_part(file, index, start, end)
@@ -194,7 +232,7 @@ class FilesByFolder:
         """
         listed, names = self._own_lists(plan.ask), by_nonce(self._folder.names)
         for file, size in plan.leave.items():
-            listed.update(filter(None, found_parts(names, self._keys, file, size)))
+            listed.update(filter(None, self._parts(names, file, size)))
         is_gone = any(self._files.held_size(each) is None for each in self._left)
         await self._folder.tidy(listed, self._wall_ms(), 0 if is_gone else _SPARE_MS)
         if is_gone:

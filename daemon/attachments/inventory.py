@@ -14,6 +14,7 @@ from crdt.envelopes.confirmation import MAX_LACKED, ConfirmedFiles, digest_tag
 from crdt.ids import DeviceId
 from crdt.keys.space_keys import EpochKey
 from daemon.attachments.attachments import Attachments
+from daemon.attachments.by_folder import OwedFiles
 from daemon.sync.devices.file_status import AttachmentCounts
 from transport.file_sync.frames import FileHash
 from transport.waiting import wait_at_most
@@ -31,6 +32,7 @@ class _Snapshot:
         self.described = frozenset(files.references)
         self.held = self.described.intersection(files.local_files.held)
         self.lacked = self.described - self.held
+        self._owed: dict[frozenset[DeviceId], OwedFiles] = {}
 
     @cached_property
     def ordered(self) -> list[FileHash]:
@@ -66,6 +68,24 @@ class _Snapshot:
             for each in self.others
             if not here ^ self._copies.held_by(each) <= self.described
         }
+
+    def owed(self, linked: frozenset[DeviceId]) -> OwedFiles:
+        """Return the files that a transfer folder needs; see `Inventory.owed`."""
+        if linked not in self._owed:
+            self._owed[linked] = self._find_owed(linked)
+        return self._owed[linked]
+
+    def _find_owed(self, linked: frozenset[DeviceId]) -> OwedFiles:
+        copies, held = self._copies, self._files.local_files.held
+        only = self.held.difference(*map(copies.held_by, self.others))
+        awaited = {e for e in self.held if copies.lacks(e, self.others - linked)}
+        sent = {each for each in only - awaited if copies.lacks(each, linked)}
+        # An order that reading a file does not change, or the folder would churn.
+        to_write = sorted(
+            ((only | awaited) - sent) & held.keys(),
+            key=lambda each: (each not in only, held[each].size, each),
+        )
+        return OwedFiles(to_write, [*sent])
 
     def _compare(self, device: DeviceId) -> AttachmentCounts:
         there, wants_all = self._copies.held_by(device), self._copies.wants_all(device)
@@ -143,6 +163,12 @@ class Inventory:
             skipped=lacked - missing,
             only_there=self._snapshot.only_here,
         )
+
+    def owed(self, linked: frozenset[DeviceId]) -> OwedFiles:
+        """Return the attachments that only this device has, or that a device lacks
+        which is not among the connected ones, `linked`.
+        """
+        return self._snapshot.owed(linked & self._snapshot.others)
 
     def count_held(self) -> int:
         return len(self._snapshot.held)

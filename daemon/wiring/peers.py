@@ -1,5 +1,6 @@
 """Opens the parts that talk to other devices, relays, transfer folders and phones."""
 
+from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 
@@ -12,7 +13,7 @@ from daemon.access.phone_server.app_files import packaged_address
 from daemon.access.phone_server.server import AppSetting, PhoneServer
 from daemon.api.service import Peering
 from daemon.attachments.attachments import Attachments
-from daemon.attachments.by_folder import FilesByFolder
+from daemon.attachments.by_folder import FilesByFolder, OwedFiles
 from daemon.attachments.by_relay import FilesByRelays
 from daemon.attachments.delivery import FileDelivery
 from daemon.attachments.inventory import Inventory
@@ -39,7 +40,7 @@ from daemon.sync.recovery.roster_request import HANDLER_NAME as RECOVER
 from daemon.sync.recovery.roster_request import answer_recovery
 from daemon.sync.store_and_forward.sealed_folder import SealedFolder
 from daemon.sync.transfer_folders.handover import Handover
-from daemon.sync.transfer_folders.shared_folders import FolderStep, SharedFolders
+from daemon.sync.transfer_folders.shared_folders import SharedFolders
 from daemon.wiring.store import OpenStore
 from transport.dialing.endpoint import Endpoint, Stream
 from transport.discovery.discovery import Discovery
@@ -99,11 +100,13 @@ async def serve_peers(
     if store.personal is None:
         await enter(mesh.outer)
     await enter(circles)
-    step = partial(_files_by_folder, store, files)
+    carrier = partial(
+        _files_by_folder, store, files, lambda: inventory.owed(mesh.connections.linked)
+    )
     personal = store.personal.peering.folders if store.personal else None
     folders = await enter(
         SharedFolders(
-            home, identity, owner, mesh, clocks, inner_step=step, personal=personal
+            home, identity, owner, mesh, clocks, carrier_in=carrier, personal=personal
         )
     )
     discovery = _discovery(store) if store.config.discovery else None
@@ -180,15 +183,19 @@ def _relayed_deps(store: OpenStore, mesh: Mesh) -> RelayedDeps:
 
 
 def _files_by_folder(
-    store: OpenStore, files: Attachments, folder: SealedFolder
-) -> FolderStep:
+    store: OpenStore,
+    files: Attachments,
+    owed: Callable[[], OwedFiles],
+    folder: SealedFolder,
+) -> FilesByFolder:
     replica = store.owner.replica
     return FilesByFolder(
         folder,
         files,
         lambda: (replica.keys.present_epoch, replica.keys.epoch),
         store.clocks.wall_ms,
-    ).step
+        owed,
+    )
 
 
 def _discovery(store: OpenStore) -> Discovery:

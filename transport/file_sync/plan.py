@@ -16,8 +16,8 @@ from transport.file_sync.frames import MAX_TOLD, FileHash
 MAX_LEFT_BYTES: Final = 64 * 1024 * 1024
 """The largest file for a mailbox or folder; larger ones need a connection."""
 ROOM_BYTES: Final = 256 * 1024 * 1024
-"""The total size of attachments that a device requests at once, or that a transfer
-folder stores: cloud storage is scarce.
+"""The total size of attachments that a device requests at once, or that it keeps in a
+transfer folder: cloud storage is scarce.
 """
 
 
@@ -65,6 +65,16 @@ def plan_files(
         },
         keep=frozenset(needed).union(needs.elsewhere),
     )
+
+
+def within_room(sizes: Mapping[FileHash, int]) -> dict[FileHash, int]:
+    """Return the files that fit into `ROOM_BYTES`; earlier ones go first."""
+    fitting, room = {}, ROOM_BYTES
+    for file, size in sizes.items():
+        if size <= room:
+            fitting[file] = size
+            room -= size
+    return fitting
 
 
 def files_to_ask(lacking: Iterable[WantedFile]) -> tuple[FileHash, ...]:

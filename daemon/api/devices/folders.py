@@ -19,7 +19,8 @@ class FolderDocument(WithMessages, frozen=True):
 
     path: str
     complete: bool
-    """Whether the transfer folder has all changes that this device has."""
+    """Whether it has all changes of this device, and the attachments that are only
+    here or that another device lacks."""
     last_read: str | None
     devices: list[str]
     """Names of the other devices that use it."""

@@ -180,10 +180,13 @@ class Handover(msgspec.Struct, frozen=True):
         vector, roster = folder.given or ({}, None)
         has_all = covers(vector, wait.vector) and roster in rosters
         if wait.is_stop:
-            is_busy = not (has_all or folder.is_served or folder.waiting_ms > SILENT_MS)
+            is_done = (has_all or folder.is_served) and (
+                folder.has_files or not folder.lacks_files
+            )
+            is_busy = not (is_done or folder.waiting_ms > SILENT_MS)
         else:
             # The stick may be gone or replaced, so only a new scan counts.
-            has_all = has_all and folder.is_served
+            has_all = has_all and folder.is_served and not folder.lacks_files
             is_busy = not ((folder.is_served and folder.has_files) or folder.is_silent)
         trouble = (None, None) if has_all else (report.cause, report.fix)
         is_busy = is_busy and not view.is_paused

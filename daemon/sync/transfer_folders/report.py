@@ -77,8 +77,8 @@ class FolderReport(msgspec.Struct, frozen=True):
 
     path: str
     is_complete: bool
-    """Whether the folder alone brings all changes that this device holds. Attachments
-    come there when another device asks for them."""
+    """Whether the folder has all changes of this device, and each attachment that is
+    only here or that another device waits for."""
     last_ms: int | None
     """When it was last read."""
     devices: Sequence[str]
@@ -103,6 +103,8 @@ class FolderProgress(msgspec.Struct, frozen=True):
     """Whether a complete exchange has run since the last request for one."""
     has_files: bool
     """Whether a complete exchange of attachments has run since the last request."""
+    lacks_files: bool
+    """Whether an attachment that this device owes the folder is not there."""
     is_silent: bool
     """Whether it counts as not answering."""
     waiting_ms: int
@@ -129,6 +131,23 @@ def explain_access(
             "read-only since the recovery: changes of this device are not there",
         ), fix
     return None
+
+
+def explain_attachments(missing: int) -> tuple[str, str]:
+    """Return the cause and the remedy if attachments do not fit into a folder."""
+    return (
+        Message(
+            "shared_folder.no_room",
+            "it has all notes, but no room for {count} of the attachments",
+            count=missing,
+        ),
+        Message(
+            "shared_folder.no_room.fix",
+            "It takes files of up to 64 MiB, and 256 MiB at a time. Let another device"
+            " sync, directly for larger files. Until then, only a backup protects"
+            " them.",
+        ),
+    )
 
 
 def explain_folder(

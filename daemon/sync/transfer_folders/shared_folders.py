@@ -13,7 +13,7 @@ from collections.abc import Awaitable, Callable
 from contextlib import AsyncExitStack, suppress
 from functools import partial
 from pathlib import Path
-from typing import Final, TypeAlias
+from typing import Final, Protocol, TypeAlias
 
 import msgspec
 
@@ -40,6 +40,7 @@ from daemon.sync.transfer_folders.report import (
     FolderProgress,
     FolderReport,
     explain_access,
+    explain_attachments,
     explain_folder,
 )
 from fractality_client.messages import Message
@@ -56,6 +57,18 @@ LOOK_SECONDS: Final = 3.0
 SILENT_MS: Final = 60_000
 """A folder counts as unresponsive if one file operation takes this long."""
 FolderStep: TypeAlias = Callable[[], Awaitable[None]]
+
+
+class AttachmentCarrier(Protocol):
+    """Syncs attachments through the subfolder of one transfer folder."""
+
+    is_out_of_room: bool
+
+    async def step(self) -> None:
+        """Read the attachments that this device lacks, and write those that it owes."""
+
+    def count_missing(self) -> int:
+        """Count the attachments that this device owes, and that are not there."""
 
 
 class _Steps(msgspec.Struct):
@@ -85,6 +98,7 @@ class _Used(msgspec.Struct, eq=False):
     exchange: FolderExchange
     inner: SealedFolder
     """The transfer folder's subfolder for attachments."""
+    carrier: AttachmentCarrier
     standing: FolderStanding = msgspec.field(default_factory=FolderStanding)
     last_ms: int | None = None
     steps: _Steps = msgspec.field(
@@ -107,10 +121,10 @@ class SharedFolders(RunningPart):
         mesh: Mesh,
         clocks: Clocks,
         *,
-        inner_step: Callable[[SealedFolder], FolderStep],
+        carrier_in: Callable[[SealedFolder], AttachmentCarrier],
         personal: "SharedFolders | None",
     ) -> None:
-        """`inner_step` creates the step to repeat in each attachment subfolder.
+        """`carrier_in` creates the carrier for each attachment subfolder.
 
         A shared space gets the folders of the personal one as `personal`.
         """
@@ -123,7 +137,7 @@ class SharedFolders(RunningPart):
         self._mesh = mesh
         self._clocks = clocks
         self._used: dict[str, _Used] = {}
-        self._inner_step = inner_step
+        self._carrier_in = carrier_in
 
     async def _start(self, parts: AsyncExitStack) -> None:
         """Start syncing the stored transfer folders."""
@@ -198,6 +212,7 @@ class SharedFolders(RunningPart):
                 each.standing.given if each.standing.fault is None else None,
                 is_served=not each.steps.is_wanted,
                 has_files=not each.inner_steps.is_wanted,
+                lacks_files=bool(each.carrier.count_missing()),
                 is_silent=each.thread.waiting_ms > SILENT_MS,
                 waiting_ms=each.thread.waiting_ms,
             )
@@ -327,12 +342,12 @@ class SharedFolders(RunningPart):
                 awake_ms=clocks.awake_ms,
             ),
             inner,
+            self._carrier_in(inner),
         )
-        step = self._inner_step(inner)
         if folder.access != "none":
             loops = (
                 self._keep(used.steps, partial(self._step, used)),
-                self._keep(used.inner_steps, step),
+                self._keep(used.inner_steps, used.carrier.step),
             )
             used.tasks = [asyncio.create_task(each) for each in loops]
         self._used[folder.path] = used
@@ -392,10 +407,13 @@ class SharedFolders(RunningPart):
             is_silent=used.thread.waiting_ms > SILENT_MS,
             is_paused=self._mesh.view.is_paused,
         )
+        missing = used.carrier.count_missing()
+        if missing and used.carrier.is_out_of_room and cause is None:
+            cause, fix = explain_attachments(missing)
         members = [self._mesh.view.member(each) for each in standing.devices]
         return FolderReport(
             path=used.folder.path,
-            is_complete=standing.complete == present and here.is_sealed,
+            is_complete=standing.complete == present and here.is_sealed and not missing,
             last_ms=used.last_ms,
             devices=sorted(
                 self._mesh.view.name(each) for each in members if each is not None

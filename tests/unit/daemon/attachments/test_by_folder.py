@@ -9,11 +9,12 @@ import pytest
 
 from crdt.keys.space_keys import EpochKey, epoch_key
 from daemon.attachments import by_folder
-from daemon.attachments.by_folder import FilesByFolder
+from daemon.attachments.by_folder import FilesByFolder, OwedFiles
 from daemon.sync.store_and_forward.sealed_folder import SealedFolder
 from tests.support.replicas.replicas import dice, identity
 from tests.support.simulation.folder_swarm import CarriedFiles, at_once
 from tests.support.simulation.loop import simulate
+from transport.file_sync import plan
 from transport.file_sync.fetching import WantedFile
 from transport.file_sync.frames import FileHash
 from transport.file_sync.plan import MAX_LEFT_BYTES
@@ -33,6 +34,7 @@ class Device:
     held: dict[FileHash, bytes] = field(default_factory=dict)
     lacking: list[WantedFile] = field(default_factory=list)
     epochs: list[EpochKey] = field(default_factory=lambda: EPOCHS)
+    owed: list[FileHash] = field(default_factory=list)
     now_ms: int = 1_800_000_000_000
 
     def __post_init__(self) -> None:
@@ -41,17 +43,18 @@ class Device:
         roll = dice(f"files {self.number}")
         sealed = SealedFolder(self.folder, at_once, keys, roll)
         known = {each.id: each for each in self.epochs}
-        self._files = FilesByFolder(
+        self.files = FilesByFolder(
             sealed,
             self,
             lambda: (self.epochs[-1], known.get),
             lambda: self.now_ms,
+            lambda: OwedFiles(self.owed),
         )
 
     def step(self) -> None:
         """Look at the folder a minute later."""
         self.now_ms += MINUTE
-        simulate(self._files.step())
+        simulate(self.files.step())
 
     def unreachable(self) -> list[WantedFile]:
         return [each for each in self.lacking if each.hash not in self.held]
@@ -158,3 +161,33 @@ def test_a_file_that_is_gone_leaves_the_folder_at_once():
     laptop.step()
 
     assert folder.content == wishes
+
+
+def test_an_owed_file_is_written_without_a_request():
+    """It is missing until then, and one trip of the folder brings it."""
+    folder = CarriedFiles()
+    laptop, phone = Device(0, folder), Device(1, folder)
+    laptop.owed = [file := given(laptop, phone, b"a new PDF of three parts")]
+    assert laptop.files.count_missing() == 1
+
+    laptop.step()
+    assert (laptop.files.count_missing(), laptop.files.is_out_of_room) == (0, False)
+    phone.step()
+
+    assert phone.held[file] == b"a new PDF of three parts"
+
+
+def test_owed_files_without_room_are_missing_and_give_way_to_a_request(monkeypatch):
+    """A device that is lost, and so lacks everything, does not block the others."""
+    monkeypatch.setattr(plan, "ROOM_BYTES", 25)
+    folder = CarriedFiles()
+    laptop, phone, lost = (Device(each, folder) for each in range(3))
+    laptop.owed = [given(laptop, lost, bytes([each]) * 10) for each in range(3)]
+    laptop.step()
+    assert (laptop.files.count_missing(), laptop.files.is_out_of_room) == (1, True)
+
+    file = given(laptop, phone, b"asked for later")
+    for each in phone, laptop, phone:
+        each.step()
+
+    assert phone.held[file] == b"asked for later"
