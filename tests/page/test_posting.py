@@ -1,5 +1,7 @@
 """A folder is posted after one preview, and its posts are withdrawn together."""
 
+import re
+
 import pytest
 from playwright.sync_api import expect
 
@@ -62,6 +64,26 @@ def test_a_folder_is_posted_updated_and_withdrawn(browser, circle):
         update_with_an_edit(page, circle)
         withdraw_all(page, circle)
         post_without_a_linked_note(page, circle)
+
+
+def test_a_device_that_needs_an_update_is_named(browser, circle):
+    """Also in a circle of one person, whose other causes are not shown."""
+    api, code = circle.members[0].api, "circle_sync.version.own_older"
+    cause = "another device of yours runs an older version of Fractality"
+
+    def with_cause(route):
+        answer = route.fetch().json()
+        for each in answer.get("items", [answer]):
+            each["cause"] = cause
+            each["messages"]["cause"] = {"code": code, "values": {}, "text": cause}
+        route.fulfill(json=answer)
+
+    with signed_in(browser, api) as page:
+        page.route(re.compile(r"/v1/circles(/\w+)?$"), with_cause)
+        chosen = api.get("/v1/circles")["items"][0]["id"]
+        open_address(page, f"{address(circle)}/circles/{chosen}")
+
+        expect(page.locator(".circle-health")).to_contain_text(cause)
 
 
 def post_the_folder(page, circle):

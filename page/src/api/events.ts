@@ -3,11 +3,10 @@
 // A browser opens at most six connections to one server, so only one tab reads the
 // stream; it tells the others. When it is closed, another tab goes on.
 
-import { Problem, noteAnswer, send, ask } from "./client.ts";
+import { noteAnswer, send } from "./client.ts";
 import { type DaemonEvent, eventsOf } from "./event_stream.ts";
 import { paced } from "./pace.ts";
 import { session } from "./session.ts";
-import type { SpaceId } from "./space.ts";
 
 const NAME = "fractality-all-events";
 const RETRY_MS = 2000;
@@ -61,21 +60,12 @@ export function followEvents(): void {
 
 async function readStreams(tell: (event: DaemonEvent) => void): Promise<void> {
   const reading = new AbortController();
-  const read = async (space: SpaceId, query = {}) => {
-    const { body } = await send("GET /v1/events", { space, query, signal: reading.signal });
+  try {
+    const { body } = await send("GET /v1/events", { space: null, query: { all_spaces: true }, signal: reading.signal });
     setTimeout(() => tell({ type: "lost" }), isOpening ? OPENING_MS : 0); // nobody heard what has happened until now
     isOpening = false;
     for await (const event of eventsOf(body as ReadableStream<Uint8Array>)) {
-      tell({ space, ...event });
-    }
-  };
-  try {
-    await read(null, { all_spaces: true });
-  } catch (error) {
-    // A phone may reach a daemon of 0.9, which has one stream for each space.
-    if (error instanceof Problem && [400, 422].includes(error.status)) {
-      const { items } = await ask("GET /v1/spaces", {}).catch(() => ({ items: [] }));
-      await Promise.race([read(null), ...items.flatMap(({ id, personal, closed }) => (personal || closed ? [] : read(id)))]);
+      tell({ space: null, ...event });
     }
   } finally {
     reading.abort();

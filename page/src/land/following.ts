@@ -29,7 +29,7 @@ export function followThoughts(space: SpaceId, scene: Pick<Scene, "load" | "link
       const [bytes, { types }] = await Promise.all([busyUntil(response.arrayBuffer()), names ?? askNames()]);
       await scene.load(bytes, types);
       tag = newest;
-      // They come after the first picture. A phone may reach a daemon of 0.7, which has none.
+      // They come after the first picture.
       const links = await busyUntil((await send("GET /v1/land/links", { space })).arrayBuffer());
       await scene.link(links);
     }

@@ -47,8 +47,7 @@ export function Graph({ space }: { space: SpaceId }) {
   );
 }
 
-/** A phone may reach a daemon of 0.7, which does not tell. */
-function aboutLayout({ by_meaning = 0, by_links = 0 }: LandNames): string {
+function aboutLayout({ by_meaning, by_links }: LandNames): string {
   if (by_links === 0) {
     return by_meaning === 0 ? "" : texts.home.aboutGraph;
   }

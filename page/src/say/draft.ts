@@ -10,7 +10,7 @@ const NAME = "fractality-draft";
 let draft = "";
 
 export function keptDraft(): string {
-  // Up to 0.9, each space had a draft.
+  // The storage may still have a draft for each space.
   for (const name of Object.keys(localStorage).filter((each) => each.startsWith(`${NAME}-`))) {
     keepDraft([localStorage.getItem(NAME), localStorage.getItem(name)].filter(Boolean).join("\n"));
     localStorage.removeItem(name);

@@ -27,9 +27,9 @@ export function placeOfHit({ node, found_in, location, passage }: SearchHit, wor
   return sought ? ["thought", node.key, `?${sought}`] : ["thought", node.key];
 }
 
-/** Whether a hit has all words. A daemon of 0.6 does not say. */
-export function hasAllWords({ has_all_words, found_by }: SearchHit): boolean {
-  return has_all_words ?? found_by !== "meaning";
+/** Whether a hit has all words. */
+export function hasAllWords({ has_all_words }: SearchHit): boolean {
+  return has_all_words;
 }
 
 /** Whether a hit is only a name that links have. */

@@ -73,7 +73,7 @@ export function withoutSpace(hash: string): string {
   return hash.replace(IN_SPACE, "");
 }
 
-/** Returns the shared space that an address names, or null. Up to 0.9, it stood before the `#`. */
+/** Returns the shared space that an address names, or null. In a bookmark, it may stand before the `#`. */
 export function spaceInAddress({ search, hash }: Pick<URL, "search" | "hash">): string | null {
   return IN_SPACE.exec(hash)?.[1] ?? new URLSearchParams(search).get("space");
 }
