@@ -3,7 +3,7 @@
 Rules of this file:
 
 1. A vote on a post is an ordinary vote record: its key is the post's id, and one of the
-   ids that it names is a marker. So devices of all releases store and forward it.
+   ids that it names is a marker.
 2. A marker is not the id of any post, so it never makes a vote count for a topic.
 """
 
