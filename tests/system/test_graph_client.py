@@ -48,7 +48,7 @@ def test_a_thought_is_written_found_and_removed(graph: GraphClient) -> None:
 
 
 def test_an_error_has_a_code_and_values(graph: GraphClient) -> None:
-    """A program need not parse the text. A daemon of 0.5.0 sends only the text."""
+    """A program need not parse the text. A problem may have only the text."""
     with pytest.raises(ProblemError, match="There is no note 'barn'") as missing:
         graph.node("barn")
     older = ProblemError({"status": 404, "detail": str(missing.value)})

@@ -405,21 +405,6 @@ def test_merging_many_nodes_into_one_raises_the_question() -> None:
         assert here.replica.state.held_deletions
 
 
-def test_former_releases_see_no_mass_deletion_in_placeholders() -> None:
-    """They count all that goes to the trash within a minute."""
-    with running(2) as (here, there):
-        nodes = placeholders(NODES)
-        there.replica.apply(nodes, there.now_ms)
-        settle((here, there))
-        there.replica.apply([SetAside(each.key) for each in nodes], there.now_ms)
-        give(there, here)
-        query = "SELECT deleted_ms FROM node WHERE deleted_ms ORDER BY 1"
-        times = [time for (time,) in here.database.writer.execute(query)]
-        assert len(times) == NODES
-        spans = zip(times, times[AT_LEAST - 1 :], strict=False)
-        assert all(last - first > WITHIN_MS for first, last in spans)
-
-
 def test_an_undo_deals_with_links_and_their_placeholders_follow() -> None:
     """That a placeholder was set aside is no step, and an undo deletes none."""
     with running(1) as (here,):
