@@ -27,8 +27,7 @@ from fractality_client import platform
 
 MODELS: Final = platform.models_folder(os.environ)
 BESIDE_PROGRAM: Final = Path(sys.prefix) / "share" / "fractality" / "models"
-"""Models for all who use this installation, such as the machine's service. Version 0.1
-put all models there."""
+"""Models for all who use this installation, such as the machine's service."""
 _TRUSTED_SECONDS: Final = 7 * 24 * 3600
 
 

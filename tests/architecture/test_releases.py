@@ -6,13 +6,16 @@ from pathlib import Path
 
 import pytest
 
+from daemon.core.version import VERSION
+
 REPOSITORY = Path(__file__).parents[2]
 SOURCES = (
     *("consensus", "crdt", "daemon", "fractality", "fractality_client"),
     *("relay", "transport", "page/src"),
 )
+MINORS = "|".join(map(str, range(1, int(VERSION.split(".")[1]) + 1)))
 RELEASE = re.compile(
-    r"(?<![\d.])0\.[1-9]\d?\.\d+(?![.\d]\d)"
+    rf"(?<![\d.])0\.(?:{MINORS})\.\d+(?![.\d]\d)"
     r"|\b(?:daemons?|devices?|relays?|release|version) (?:of |before )?0\.[1-9]"
     r"|[\"']0\.[1-9]\d?\.[\"']",
     re.IGNORECASE,

@@ -4,7 +4,7 @@ from contextlib import ExitStack
 
 import pytest
 
-from tests.compat.programs import TODAY, ask, read, released, write
+from tests.compat.programs import LAST_RELEASE, TODAY, ask, read, released, write
 from tests.support.daemons.daemons import wait_until
 from tests.support.daemons.device_groups import standing, wait_in_step
 from tests.support.replicas.replicas import scratch_folder
@@ -16,7 +16,7 @@ class Pair:
     """The laptop and the desk of one person, paired and in sync by the last release."""
 
     def __init__(self, folder, ending):
-        self.folder, self.ending, self.old = folder, ending, released("dee49cae")
+        self.folder, self.ending, self.old = folder, ending, released(LAST_RELEASE)
         self.old.init(folder / "laptop")
         self.laptop = self.serve(self.old, "laptop")
         self.laptop.api.put_node("plan")

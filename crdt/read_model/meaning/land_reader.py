@@ -156,7 +156,7 @@ class LandReader(StoreReader):
         """Return (sample of nodes, total count, their numbers) for a new layout.
 
         None until the node count has doubled. Attachments are not laid out, but the
-        total includes them: devices of 0.7 compare it with all their vectors.
+        total includes them, as the totals of stored layouts do.
         """
         with store_errors():
             if (found := self._unplanned()) is None:

@@ -151,14 +151,7 @@ async function findInSpace(space: SpaceId, words: string, filters: Filters | nul
     ...(cursor && { cursor }),
     ...(wait && { wait }),
   } as const;
-  try {
-    return { words, ...(await ask("GET /v1/search", { query: { ...query, syntax: "operators" }, space, signal })) };
-  } catch (error) {
-    if (error instanceof Problem && [400, 422].includes(error.status)) {
-      return { words, ...(await ask("GET /v1/search", { query, space, signal })) }; // a phone may reach a daemon of 0.6
-    }
-    throw error;
-  }
+  return { words, ...(await ask("GET /v1/search", { query: { ...query, syntax: "operators" }, space, signal })) };
 }
 
 function shortEnough(words: string): string {

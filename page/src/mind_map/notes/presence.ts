@@ -1,5 +1,5 @@
 // Which topics others have selected. A selection travels as the caret of the text editor, so
-// people in the text view, in a map, and with an earlier version all see each other.
+// people in the text view and in a map see each other.
 
 import { useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
 import {

@@ -102,7 +102,7 @@ def test_the_key_is_sealed_again_only_if_needed(tmp_path, words):
     seal_store_key(tmp_path, key, others)
     assert open_sealed_key(tmp_path, other) == key
     file.unlink()
-    with pytest.raises(KeyUnavailableError, match="never unlocked"):
+    with pytest.raises(KeyUnavailableError, match="not unlocked since"):
         open_sealed_key(tmp_path, other)
 
 

@@ -349,7 +349,7 @@ def test_a_refused_device_is_not_synced_until_it_greets(cause):
     record = PeerRecord(dict(HERE.vector), 1, in_step_at=HERE.vector)
     record.session_ended(cause)
 
-    status = record.status(MEMBER, HERE, None, Dialling(0))
+    status = record.status(MEMBER, HERE, None, Dialling(0, 0))
     assert status.trouble == OtherProtocol(is_older=cause is EndCause.PEER_OLDER)
     assert (status.is_synced, status.has_fault) == (False, True)
 
