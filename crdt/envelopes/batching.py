@@ -14,6 +14,7 @@ from typing import Final, TypeVar
 import msgspec
 
 from crdt.envelopes.payload import (
+    MAX_CHANGES,
     MAX_PAYLOAD_BYTES,
     BodyChange,
     Change,
@@ -97,7 +98,7 @@ def split_into_batches(
         is_full = (
             batch_us + change_us > max_us or batch_bytes + change_bytes > max_bytes
         )
-        if batch and is_full:
+        if batch and (is_full or len(batch) == MAX_CHANGES):
             yield tuple(batch)
             batch, batch_us, batch_bytes = [], 0, 0
         batch.append(change)

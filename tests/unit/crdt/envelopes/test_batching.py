@@ -15,6 +15,7 @@ from crdt.envelopes.batching import (
     split_into_batches,
 )
 from crdt.envelopes.payload import (
+    MAX_APPLYING_US,
     MAX_CHANGES,
     BodyChange,
     Change,
@@ -170,3 +171,12 @@ def test_many_small_changes_are_many_batches() -> None:
 
     assert 30 < len(batches) < 100
     assert max(map(len, batches)) < MAX_CHANGES
+
+
+def test_a_batch_has_no_more_changes_than_a_receiver_accepts() -> None:
+    """In a checkpoint, that many changes of energy would be quick enough to apply."""
+    energies = [energy_change(bytes(16), 1, (("a", 0.0),))] * (MAX_CHANGES + 1)
+
+    batches = split_into_batches(energies, MAX_APPLYING_US)
+
+    assert [*map(len, batches)] == [MAX_CHANGES, 1]
