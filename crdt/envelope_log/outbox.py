@@ -18,11 +18,14 @@ from crdt.envelopes.chain import next_header
 from crdt.envelopes.envelope import envelope_hash, seal
 from crdt.envelopes.payload import (
     MAX_KNOWN_HEADS,
+    BodyChange,
     Change,
     KnownHead,
     Payload,
+    ShardChange,
 )
 from crdt.envelopes.sealed_record import SALT_BYTES
+from crdt.errors import InvalidError
 from crdt.ids import DeviceId, NodeKey
 from crdt.keys.crypto import SigningKey
 from crdt.keys.space_keys import SpaceKeys
@@ -55,16 +58,27 @@ class Outbox(msgspec.Struct, frozen=True):
         `number` maps a key to its row number, to record authorship; it is None while no
         other device reads the graph. `has_merged` says whether remote changes may have
         been merged since the last envelope.
+
+        An update that is too large for an envelope leaves a gap in the chain instead.
         """
         written: list[tuple[DeviceId, int, bytes]] = []
-        head = ChainHead(totals.chain_sequence, totals.chain_hash)
         device, epoch = self.device, self.keys.present_epoch
         past = self._take_new_past() if has_merged else ()
         for batch in split_into_batches(changes):
+            head = ChainHead(totals.chain_sequence, totals.chain_hash)
             header = next_header(head, self.keys.space, device, epoch.id)
             salt = self.randomness(SALT_BYTES)
             payload = Payload(past, batch)
-            sealed = seal(header, payload, epoch, self.signing_key(), salt)
+            try:
+                sealed = seal(header, payload, epoch, self.signing_key(), salt)
+            except InvalidError:
+                if not _is_one_update(batch):
+                    raise
+                # The change may be acknowledged already, and a checkpoint splits it.
+                self.skip_envelope(
+                    totals, [*beginnings(batch, number)] if number else ()
+                )
+                continue
             past = ()
             head = ChainHead(header.sequence, envelope_hash(sealed))
             self.connection.execute(
@@ -75,7 +89,7 @@ class Outbox(msgspec.Struct, frozen=True):
                 places = beginnings(batch, number)
                 write_authorship(self.connection, OWN_DEVICE, head, places)
             written.append((device, head.sequence, sealed))
-        totals.chain_sequence, totals.chain_hash = head.sequence, head.hash
+            totals.chain_sequence, totals.chain_hash = head.sequence, head.hash
         self._note_sealed(totals)
         return written
 
@@ -120,3 +134,7 @@ class Outbox(msgspec.Struct, frozen=True):
             KnownHead(DeviceId(device), sequence, digest[:MARK_BYTES])
             for device, _, sequence, digest in found
         )
+
+
+def _is_one_update(batch: Sequence[Change]) -> bool:
+    return len(batch) == 1 and isinstance(batch[0], ShardChange | BodyChange)

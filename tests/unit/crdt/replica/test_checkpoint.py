@@ -521,6 +521,32 @@ def test_many_long_texts_are_spread_over_parts() -> None:
         assert max(map(len, checkpoint_of(giver))) <= 512 * 1024
 
 
+@pytest.mark.parametrize("is_deferred", [False, True])
+def test_a_change_too_large_for_an_envelope_comes_by_a_checkpoint(
+    monkeypatch, is_deferred
+) -> None:
+    """Also if it was acknowledged before it is sealed. Later changes have envelopes."""
+    monkeypatch.setattr("crdt.envelopes.envelope.MAX_ENVELOPE_BYTES", 100_000)
+    with running(2) as (giver, taker):
+        write(taker, PutNode("a", "a"), PutBody("a", "first\n"))
+        write(giver, PutNode("b", "b"))
+        settle((giver, taker))
+        giver.monotonic_ms += 0 if is_deferred else 1000
+        long = PutBody("a", "first\n" + dice("long")(550_000).hex())
+        giver.replica.apply([long], giver.now_ms)
+        assert (giver.replica.seal_due_ms is not None) == is_deferred
+        write(giver, PutNode("c", "c"))
+
+        assert give(giver, taker) == []
+        assert "c" not in content(taker).nodes
+        assert set(install(taker, *checkpoint_of(giver))) == {None}
+        write(giver, PutBody("a", "second\n"))
+        write(taker, PutNode("d", "d"))
+
+        settle((giver, taker))
+        check_equal((giver, taker))
+
+
 def test_a_checkpoint_is_of_one_moment() -> None:
     """What is written while it is read does not show in it."""
     with running(2) as (giver, taker):
