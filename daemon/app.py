@@ -17,7 +17,7 @@ from typing import Final
 
 import msgspec
 
-from crdt.errors import FractalityError, KeyGoneError
+from crdt.errors import DamagedError, FractalityError, KeyGoneError
 from crdt.store.key_sources import (
     KeySource,
     StoreKey,
@@ -26,9 +26,11 @@ from crdt.store.key_sources import (
 )
 from crdt.store.sealed_store_key import has_sealed_key
 from crdt.store.sqlite_errors import store_errors
+from crdt.store.store_files import missing_store
 from daemon.access.browsers import FIRST_CODE_MS, Browsers
 from daemon.api.attention_sources import sync_attention
 from daemon.api.page import missing_page
+from daemon.api.restore import resume_after_damage
 from daemon.api.routes import ROUTES
 from daemon.api.server import ApiServer
 from daemon.api.service import Service
@@ -43,6 +45,11 @@ from daemon.core.home.setup import open_key
 from daemon.core.version import VERSION
 from daemon.embeddings.model_offer import offer_model
 from daemon.system.browser import show_failure
+from daemon.system.first_run.damaged_home import (
+    DamagedHome,
+    damaged_home,
+    has_lost_store,
+)
 from daemon.system.system_service.desktop_notice import announce_questions
 from daemon.system.system_service.heartbeat import keep_watchdog
 from daemon.system.system_service.keyring_wait import wait_for_key
@@ -57,7 +64,12 @@ from daemon.system.system_service.notify import (
 from daemon.system.watchdog import loop_watched
 from daemon.wiring.listening import bind_api_port, bind_peer_port
 from daemon.wiring.service import open_daemon
-from daemon.wiring.setup_server import FirstRunEnd, make_device, unlock_in_browser
+from daemon.wiring.setup_server import (
+    FirstRunEnd,
+    make_device,
+    restore_in_browser,
+    unlock_in_browser,
+)
 from daemon.wiring.store import DaemonStart
 from fractality_client import platform
 from transport.lifetime import run_with
@@ -108,30 +120,52 @@ def _run_home(home: Path, read_config: Callable[[], Config]) -> int:
         logger.warning("The setting 'relay' has no effect: use 'fractality relay add'.")
     ask_passphrase = _ask_passphrase if sys.stdin.isatty() else None
     first = None
-    if not has_store(home):
+    if not has_store(home) and not has_lost_store(home):
         first = make_device(home, config, ask_passphrase)
         if first is not None and first.ending is FirstRunEnd.STOPPED:
             return STOPPED
         config = read_config()  # the first start may have chosen a model
-    # Errors of SQLite at the start and the end get a readable text, too.
-    with locked(home), ExitStack() as reports, store_errors():
-        install_joined_device(home)
-        key = None if first is None else first.key
-        if key is None and (key := _open_key(home, ask_passphrase)) is None:
-            (source,) = key_source_choices(home, os.environ)
-            first = run_measured(unlock_in_browser(home, config, source))
-            if (key := first.key) is None or first.ending is FirstRunEnd.STOPPED:
+    while True:
+        # Errors of SQLite at the start and the end get a readable text, too.
+        with locked(home), ExitStack() as reports, store_errors():
+            install_joined_device(home)
+            key = None if first is None else first.key
+            if key is None and (key := _open_key(home, ask_passphrase)) is None:
+                (source,) = key_source_choices(home, os.environ)
+                first = run_measured(unlock_in_browser(home, config, source))
+                if (key := first.key) is None or first.ending is FirstRunEnd.STOPPED:
+                    return STOPPED
+            if first is not None and is_service(os.environ, sys.stdout.fileno()):
+                reports.enter_context(_failure_shown(home))
+            begin = _Start(config, read_config)
+            if first is not None:
+                begin = _Start(config, read_config, first.browsers, first.listening)
+            if (damaged := _serve_unless_damaged(home, key, begin)) is None:
                 return STOPPED
-        if first is not None and is_service(os.environ, sys.stdout.fileno()):
-            reports.enter_context(_failure_shown(home))
+        if begin.listening is not None:
+            begin.listening.close()
+        first = run_measured(restore_in_browser(damaged, config, begin.browsers))
+        if first.ending is FirstRunEnd.STOPPED:
+            return STOPPED
+
+
+def _serve_unless_damaged(
+    home: Path, key: StoreKey, begin: "_Start | None"
+) -> DamagedHome | None:
+    """Serve until stopped. Return a damaged home, if it has an automatic backup."""
+    try:
+        if not has_store(home):  # opening would make an empty one
+            raise missing_store()
         upgrade_home(home, key.key, _announce_upgrade)
-        begin: _Start | None = _Start(config, read_config)
-        if first is not None:
-            begin = _Start(config, read_config, first.browsers, first.listening)
         while begin is not None:
             begin = run_measured(_serve(home, key, begin))
             install_joined_device(home)
-    return STOPPED
+    except (DamagedError, BaseExceptionGroup) as error:
+        is_damage = isinstance(_unwrapped(error), DamagedError)
+        if not is_damage or (damaged := damaged_home(home, key)) is None:
+            raise
+        return damaged
+    return None
 
 
 @contextmanager
@@ -225,7 +259,11 @@ async def _serve_until(
         home, key, config, begin.read_config, clocks, for_peers, begin.browsers
     )
     peer_port = start.peer_port
-    async with open_daemon(start) as service:
+    async with AsyncExitStack() as parts:
+        # After a failed start, the ports are needed again to offer the backup.
+        for each in (listening, *for_peers):
+            parts.callback(each.close)
+        service = await parts.enter_async_context(open_daemon(start))
         async with (
             ApiServer(service, ROUTES, listening) as server,
             service.phones.serving(server.port),
@@ -271,6 +309,7 @@ async def _run(service: Service, url: str, stop: asyncio.Event) -> None:
             _stop_after(service.peering.joiner.has_joined.wait, stop),
             service.peering.pairing.keep_time(),
             service.backups.keep(),
+            resume_after_damage(service),
             service.coordinator.run(),
             keep_status_notes(service, app_url),
             offer_model(service.downloads),

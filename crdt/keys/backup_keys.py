@@ -1,4 +1,4 @@
-"""Seals the key of a shared space's backup, so that only recovery phrases open it.
+"""Seals the key of a backup, so that only recovery phrases open it.
 
 Specification: docs/protocol/backup.md. The secrets that devices hold would not do:
 removed ones keep them. They only authenticate it.
@@ -25,12 +25,12 @@ _INFO: Final = b"fractality/1 space backup\0"
 
 
 class SpaceBackupKey(Confidential, frozen=True, array_like=True):
-    """The key material that opens one backup of a shared space."""
+    """The key material that opens the backup of one store."""
 
     key: Bytes32
     sponsor: Identity | None
     """The identity of the device that wrote the backup, if this key is encrypted for
-    its person's recovery phrase; None if for the space's phrase.
+    its person's recovery phrase; None if for the space's phrase, or a personal space.
     """
 
 

@@ -11,7 +11,9 @@ import errno
 import hashlib
 import hmac
 import os
+import threading
 from collections.abc import Iterator, Sequence
+from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import closing, contextmanager
 from pathlib import Path
 from typing import IO, Final
@@ -26,6 +28,8 @@ from crdt.errors import (
     StoreError,
     WrongKeyError,
 )
+from crdt.keys.backup_keys import open_backup_key
+from crdt.keys.crypto import person_keys
 from crdt.keys.identity import Enrolment, Identity
 from crdt.read_model import stream_archive
 from crdt.store.database import Connection, Database, connect, write_copy
@@ -36,6 +40,10 @@ from fractality_client.messages import Message
 
 MAGIC: Final = b"fractality backup 1\n"
 TRAILER_BYTES: Final = len(MAGIC) + 2 * hashlib.sha256().digest_size
+_KEY_MAGIC: Final = b"fractality backup key 1\n"
+_SEALED_KEY_BYTES: Final = 100
+_COPY_STEPS: Final = 5_000
+"""SQLite runs this many instructions in one statement only once it copies rows."""
 _CHUNK_BYTES: Final = 1024 * 1024
 _SEAL_LABEL: Final = b"fractality/1 backup seal\0"
 WRONG_PHRASE: Final = Message(
@@ -65,12 +73,19 @@ class BackupRecord(
     """When the backup was written."""
 
 
-def write_backup(
-    database: Database, identity: Identity, target: Path, now_ms: int, key: bytes
-) -> None:
-    """Write a verified backup of a store whose updates are all sealed and frozen.
+def start_backup(
+    database: Database,
+    identity: Identity,
+    target: Path,
+    now_ms: int,
+    key: bytes,
+    *,
+    sealed_key: bytes = b"",
+) -> Future[None]:
+    """Start a verified backup of a store whose updates are all sealed and frozen.
 
-    Raises a `StoreError` and leaves no file, or `ConflictError` if the file exists.
+    Returns once a thread has its snapshot, so that writes can go on. The future raises
+    a `StoreError` and leaves no file, or `ConflictError` if the file exists.
     """
     record = BackupRecord(
         person_name=identity.person_name,
@@ -79,11 +94,53 @@ def write_backup(
         enrolment=identity.enrolment,
         time_ms=now_ms,
     )
-    with _file_errors(), _new_file(target) as unfinished:
-        write_copy(database.writer, unfinished, key)
-        _complete(database, unfinished, key, record)
-        _verify(database.writer, unfinished, key)
-        _seal(unfinished, key)
+    has_snapshot = threading.Event()
+
+    def write() -> None:
+        with _file_errors(), _new_file(target) as unfinished:
+            with store_errors(), closing(database.copy_source()) as source:
+                counts = _counts(source)
+                source.set_progress_handler(note_snapshot, _COPY_STEPS)
+                write_copy(source, unfinished, key)
+            has_snapshot.set()
+            _complete(database, unfinished, key, record)
+            _verify(counts, unfinished, key)
+            _seal(unfinished, key, sealed_key)
+
+    def note_snapshot() -> bool:
+        has_snapshot.set()
+        return False
+
+    thread = ThreadPoolExecutor(1, "backup")
+    written = thread.submit(write)
+    thread.shutdown(wait=False)
+    written.add_done_callback(lambda _: has_snapshot.set())
+    has_snapshot.wait()
+    return written
+
+
+def personal_key(file: IO[bytes], entropy: bytes, identity: Identity) -> bytes:
+    """Return the key of a store's backup for the recovery phrase with this entropy.
+
+    Without a sealed key that the phrase opens, it is the backup key of `identity`,
+    a device of that phrase. `verify_seal` tells whether the key is right.
+    """
+    size = _SEALED_KEY_BYTES + len(_KEY_MAGIC)
+    file.seek(max(file.seek(0, os.SEEK_END) - TRAILER_BYTES - size, 0))
+    sealed = file.read(size).removesuffix(_KEY_MAGIC)
+    opened = open_backup_key(sealed, person_keys(entropy))
+    return identity.backup_key() if opened is None else opened.key
+
+
+@contextmanager
+def open_by_phrase(
+    file: Path, entropy: bytes, identity: Identity
+) -> Iterator[Connection]:
+    """Do as `open_backup`, with the key that `personal_key` finds."""
+    with _file_errors(), file.open("rb") as content:
+        key = personal_key(content, entropy, identity)
+    with open_backup(file, key) as backup:
+        yield backup
 
 
 @contextmanager
@@ -191,12 +248,12 @@ def _complete(
             stream_archive.copy_into_backup(copy, database.home)
 
 
-def _verify(original: Connection, target: Path, key: bytes) -> None:
+def _verify(counts: Sequence[object], target: Path, key: bytes) -> None:
     """Raise `DamagedError` unless the copy is intact and has the same counts."""
     with store_errors(), closing(connect(target, key, is_read_only=True)) as copy:
         faults = integrity_faults(copy)
         read_record(copy)
-        if faults or _counts(copy) != _counts(original):
+        if faults or _counts(copy) != counts:
             message = Message(
                 "backup.differs",
                 "The backup differs from the store, so it was removed. The store was"
@@ -218,9 +275,13 @@ def _counts(connection: Connection) -> Sequence[tuple[object, ...]]:
     ).fetchall()
 
 
-def _seal(target: Path, key: bytes) -> None:
+def _seal(target: Path, key: bytes, sealed_key: bytes) -> None:
     """Append the MAC and checksum that make a file a valid backup, and flush it."""
     with target.open("r+b") as file:
+        if sealed_key:
+            file.seek(0, os.SEEK_END)
+            file.write(sealed_key + _KEY_MAGIC)
+            file.seek(0)
         summed = _summed(file, target.stat().st_size)
         trailer = MAGIC + _keyed(key, summed.digest())
         summed.update(trailer)

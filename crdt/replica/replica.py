@@ -8,6 +8,7 @@ Rules of this file:
 """
 
 from collections.abc import Callable, Generator, Iterable, Mapping, Sequence
+from concurrent.futures import Future
 from pathlib import Path
 from typing import Final, TypeVar
 
@@ -24,7 +25,7 @@ from crdt.ids import DeviceId
 from crdt.index.graph_index import GraphIndex
 from crdt.keys.identity import Identity
 from crdt.keys.space_keys import SpaceKeys
-from crdt.replica.backup import write_backup
+from crdt.replica.backup import start_backup
 from crdt.replica.carrying_over import FormerDevice, IsOver, carry_some
 from crdt.replica.checkpoint_reader import (
     CheckpointInstaller,
@@ -526,11 +527,18 @@ class Replica:
 
         By default the key is the person's. Raises a `StoreError` and leaves no file.
         """
+        self.start_backup(target, now_ms, key or self.identity.backup_key()).result()
+
+    def start_backup(
+        self, target: Path, now_ms: int, key: bytes, sealed_key: bytes = b""
+    ) -> Future[None]:
+        """Start a backup of the present state, which another thread writes."""
         self.seal()
         self.freeze()
         self.save_acknowledgements()
-        key = key or self.identity.backup_key()
-        write_backup(self._database, self.identity, target, now_ms, key)
+        return start_backup(
+            self._database, self.identity, target, now_ms, key, sealed_key=sealed_key
+        )
 
     def close(self) -> None:
         """Seal, freeze and save everything, so that the next start is fast."""

@@ -119,6 +119,11 @@ class Database:
             connection.pragma("query_only", 1)
         return connection
 
+    def copy_source(self) -> Connection:
+        """Return a new connection for `write_copy`, which a `reader` refuses."""
+        with store_errors(self.home):
+            return self._connect(_READER_CACHE_KIB)
+
     def snapshot(self) -> Connection:
         """Return a new connection that sees only the present state.
 

@@ -15,8 +15,8 @@ from fractality_client.messages import Message
 
 DAMAGE_ADVICE: Final = Message(
     "store.damaged.fix",
-    "Nothing was changed. Restore a backup with 'fractality restore FILE' into a new"
-    " home, or keep this folder and ask for help.",
+    "Nothing was changed. Stop Fractality, and run 'fractality restore' for the"
+    " automatic backup, or 'fractality restore FILE' in a new home for another one.",
 )
 
 

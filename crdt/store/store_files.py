@@ -72,13 +72,18 @@ def verify_store(home: Path, key: bytes) -> None:
 def verify_no_store(home: Path) -> None:
     """Raise `DamagedError` if a home without a database once had one."""
     if marked_commit(home) or (home / f"{DATABASE_NAME}-wal").exists():
-        message = Message(
-            "store.file_missing",
-            "The file {name} is missing from the home. {advice}",
-            name=DATABASE_NAME,
-            advice=DAMAGE_ADVICE,
-        )
-        raise DamagedError(message)
+        raise missing_store()
+
+
+def missing_store() -> DamagedError:
+    """Return the error for a home that has lost its database."""
+    message = Message(
+        "store.file_missing",
+        "The file {name} is missing from the home. {advice}",
+        name=DATABASE_NAME,
+        advice=DAMAGE_ADVICE,
+    )
+    return DamagedError(message)
 
 
 def marked_commit(home: Path) -> int:

@@ -86,12 +86,11 @@ async def stored_attention(service: ScopedService) -> AsyncIterator[Attention]:
         fix = Message("attention.phrase.fix", "To see it: fractality words --show")
         yield Attention("notice", "recovery_phrase", "", cause, fix)
     backups = service.backups
+    if (automatic := backups.automatic) and automatic.cause is not None:
+        cause = _backup_failed(automatic.cause)
+        yield Attention("notice", "backup", str(automatic.folder), cause)
     if backups.cause is not None:
-        cause = Message(
-            "attention.backup_failed",
-            "the daily backup: {reason}",
-            reason=backups.cause,
-        )
+        cause = _backup_failed(backups.cause)
         yield Attention("notice", "backup", backups.folder or "", cause)
     elif backups.paused_folder is not None:
         cause = Message("folder.paused_since_restore", "paused since the restore")
@@ -104,6 +103,16 @@ async def stored_attention(service: ScopedService) -> AsyncIterator[Attention]:
             command,
             after_restore=True,
         )
+    elif not service.is_shared and backups.lacks_other_disk:
+        cause = Message(
+            "attention.backup_same_disk",
+            "your daily backups are on the same disk as your notes",
+        )
+        fix = Message(
+            "attention.backup_same_disk.fix",
+            "Choose a folder on another disk: fractality backup --schedule FOLDER",
+        )
+        yield Attention("notice", "backup", "", cause, fix)
     elif not service.is_shared:
         try:
             backup_age(service.home)
@@ -118,6 +127,12 @@ async def stored_attention(service: ScopedService) -> AsyncIterator[Attention]:
                 "For daily ones: fractality backup --schedule FOLDER",
             )
             yield Attention("notice", "backup", "", cause, fix)
+
+
+def _backup_failed(reason: str) -> Message:
+    return Message(
+        "attention.backup_failed", "the daily backup: {reason}", reason=reason
+    )
 
 
 async def conflict_attention(service: ScopedService) -> list[Attention]:

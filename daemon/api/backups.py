@@ -16,8 +16,8 @@ from fractality_client.shapes import WithMessages
 class BackupQuery(shapes.NoQuery, frozen=True):
     """What a backup contains."""
 
-    attachments: bool = False
-    """Whether it is a tar file that has the attachments, too."""
+    attachments: bool = True
+    """Whether it has the attachments, too."""
 
 
 class BackupFolder(shapes.Request, frozen=True):
@@ -40,6 +40,8 @@ class ScheduleDocument(WithMessages, frozen=True):
     """After a restore: the original device's backup folder, which is not written to."""
     attachments_elsewhere: int = 0
     """How many attachments this device lacks, and so its backups, too."""
+    automatic_folder: str | None = None
+    """The folder of the automatic backups, which are on the home's own disk."""
 
 
 @route(
@@ -58,6 +60,8 @@ async def get_backup(call: Call, query: BackupQuery) -> web.StreamResponse:
                 response.content_length = os.fstat(file.fileno()).st_size
             if made.omitted:
                 response.headers["Fractality-Omitted-Spaces"] = ", ".join(made.omitted)
+            if query.attachments and (lacking := _lacking(call)):
+                response.headers["Fractality-Omitted-Attachments"] = str(lacking)
             chunks = made.store_chunks(has_attachments=query.attachments)
             # Other backups wait for this one.
             await send_chunks(call.request, response, chunks, lambda: True)
@@ -88,13 +92,24 @@ async def put_schedule(call: Call, body: BackupFolder) -> web.Response:
     return _schedule(call)
 
 
+def _lacking(call: Call) -> int:
+    """Count the attachments that this device does not hold."""
+    stores = [each.files for each in call.service.covered_spaces()]
+    return sum(e.held_size(file) is None for e in stores for file in e.references)
+
+
 def _schedule(call: Call) -> web.Response:
     backups, last_ms = call.service.backups, backed_up_ms(call.service.home)
     last = None if last_ms is None else format_time(last_ms)
-    stores = [each.files for each in call.service.covered_spaces()]
-    lacking = sum(e.held_size(file) is None for e in stores for file in e.references)
+    lacking = _lacking(call)
+    automatic = str(backups.automatic.folder) if backups.automatic else None
     return json_response(
         ScheduleDocument(
-            backups.folder, last, backups.cause, backups.paused_folder, lacking
+            backups.folder,
+            last,
+            backups.cause,
+            backups.paused_folder,
+            lacking,
+            automatic,
         )
     )

@@ -23,6 +23,7 @@ from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
 from daemon.core.home.paused_parts import PausedPart
 from daemon.core.home.setup import InitResult, machine_name
+from daemon.formats.timestamps import format_time
 from daemon.sync.pairing.afar import parse_place
 from daemon.sync.pairing.joining import PairingLostError
 from daemon.sync.pairing.joining_home import JoinResult
@@ -43,13 +44,21 @@ _FIELDS: Final = {"phrase": "words", "id": "belongs_to"}
 """Maps the field names in errors to the field names of these routes."""
 
 
+class DamageDocument(msgspec.Struct, frozen=True):
+    """The automatic backup that can replace a damaged store."""
+
+    backed_up_at: str
+    needs_words: bool
+    """Whether restoring it takes the recovery phrase; if not, send empty `words`."""
+
+
 class SetupDocument(WithMessages, frozen=True):
     """Whether this home has its device."""
 
     state: SetupState
     """`empty`: choose a way. `making`: wait. `starting`: the device is complete, and
     the daemon starts to serve it. `ready`: use the other routes. `locked`: a browser
-    must send the passphrase or the recovery phrase."""
+    must send the passphrase or the recovery phrase. `damaged`: restore the backup."""
     detail: str
     """The setup's state and current activity, as a sentence."""
     revision: int
@@ -58,6 +67,7 @@ class SetupDocument(WithMessages, frozen=True):
     key_sources: list[KeySource]
     """The available places for the store's key; the first is the default. While it is
     locked: `passphrase`, or `keyring` if that has lost the key."""
+    damage: DamageDocument | None = None
 
 
 class SetupQuery(Request, frozen=True):
@@ -162,9 +172,13 @@ async def get_setup(call: Call, query: SetupQuery) -> web.Response:
     if (unlocking := call.service.unlocking) is not None:
         status = await unlocking.wait_changed(query.after, query.wait)
         key_sources.append(unlocking.source)
+    damage = None
+    if first_run is not None and (damaged := first_run.damaged) is not None:
+        time = format_time(damaged.backups[0].time_ms)
+        damage = DamageDocument(time, damaged.needs_words)
     state, told, revision = status.state, status.told, status.revision
     return json_response(
-        SetupDocument(state, told, revision, machine_name(), key_sources)
+        SetupDocument(state, told, revision, machine_name(), key_sources, damage)
     )
 
 

@@ -77,7 +77,8 @@ async def get_autostart(call: Call) -> web.Response:
 
     home = call.service.home
     is_system = home == SYSTEM_HOME
-    enabled = is_system or await asyncio.to_thread(starts_at_login, home)
+    is_wanted = bool(call.service.first_run and call.service.first_run.wants_autostart)
+    enabled = is_system or is_wanted or await asyncio.to_thread(starts_at_login, home)
     return json_response(AutostartDocument(enabled, is_system))
 
 
@@ -87,6 +88,8 @@ async def put_autostart(call: Call, body: AutostartContent) -> web.Response:
     from daemon.system.system_service.service import set_start_at_login, this_manager
 
     _check_may_manage(call)
+    if call.service.first_run is not None:
+        call.service.first_run.wants_autostart = False  # the person has chosen
     manager = this_manager("user", call.service.home)
     try:
         await asyncio.to_thread(set_start_at_login, manager, is_on=body.enabled)

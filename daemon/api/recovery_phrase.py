@@ -1,5 +1,6 @@
 """Routes of a recovery phrase that was put off at the first start."""
 
+import asyncio
 from http import HTTPStatus
 from random import Random
 
@@ -10,6 +11,7 @@ from crdt.errors import ConflictError
 from crdt.store.unconfirmed_phrase import delete_unconfirmed_phrase
 from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
+from daemon.core.home.phrase_copy import delete_phrase_copy
 from daemon.system.first_run.shown_words import ShownWords
 from fractality_client.confidential import Confidential
 from fractality_client.messages import Message
@@ -59,11 +61,12 @@ async def show_phrase(call: Call) -> web.Response:
 
 @route("POST /v1/recovery-phrase/confirm", "Confirm the recovery phrase", {204: None})
 async def confirm_phrase(call: Call, body: PhraseAnswers) -> web.Response:
-    """Delete the phrase from the store, if the answers are right."""
+    """Delete the phrase from the home, if the answers are right."""
     _shown(call).check(body.answers)
     await call.service.owner.run(
         lambda replica: replica.delete_secret(delete_unconfirmed_phrase)
     )
+    await asyncio.to_thread(delete_phrase_copy, call.service.home)
     return web.Response(status=HTTPStatus.NO_CONTENT)
 
 

@@ -14,7 +14,7 @@ from crdt.store.database import is_rewrite_due
 from crdt.store.erasures import ErasedRange, read_erased
 from crdt.vectors import covers
 from daemon.api.service import Service
-from daemon.core.home.home import BEFORE_UPGRADE_NAME
+from daemon.core.home.home import BEFORE_UPGRADE_NAME, DAMAGED_NAME, automatic_folder
 from daemon.core.home.home_exchange import former_stores
 from daemon.formats.timestamps import format_time
 from daemon.system.backups.backups import scheduled_backups
@@ -100,11 +100,14 @@ def _in_stores(
 
 def _on_disk(service: Service, erased: ErasedRange) -> Iterator[tuple[str, str]]:
     schedules = (each.backups for each in (service, service.personal or service))
-    for folder in sorted({e.folder or e.paused_folder or "" for e in schedules} - {""}):
+    home = (service.personal or service).home
+    folders = {e.folder or e.paused_folder or "" for e in schedules} - {""}
+    for folder in sorted({*folders, str(automatic_folder(home))}):
         backups = scheduled_backups(Path(folder).expanduser())
         if count := sum(each.time_ms <= erased.time_ms for each in backups):
             yield "backups", f"{count} in {folder}"
-    for path in (service.home / BEFORE_UPGRADE_NAME, *former_stores(service.home)):
+    old = (service.home / BEFORE_UPGRADE_NAME, home / DAMAGED_NAME)
+    for path in (*old, *former_stores(service.home)):
         if path.exists():
             yield "old-store", str(path)
 

@@ -4,6 +4,7 @@ Rule: each step acts only on what is still paused, so a refused request can be r
 """
 
 import asyncio
+import logging
 import os
 from collections.abc import Iterator, Mapping
 from typing import Literal
@@ -11,10 +12,15 @@ from typing import Literal
 import msgspec
 from aiohttp import web
 
+from crdt.errors import FractalityError
 from daemon.api import shapes
 from daemon.api.routing import Call, json_response, route
 from daemon.api.service import Service
+from daemon.core.faults import logged
+from daemon.core.home.home import RESUME_NAME
 from daemon.sync.store_and_forward.disk import resolved_place
+
+logger = logging.getLogger(__name__)
 
 
 class RestoredPlaces(shapes.Request, frozen=True):
@@ -47,9 +53,22 @@ class RestoreResumption(msgspec.Struct, frozen=True):
 )
 async def resume_restored(call: Call, body: RestoredPlaces) -> web.Response:
     """Resume sync, folders and daily backups in all spaces, or list missing folders."""
+    return json_response(await _resume(call.service, body))
+
+
+async def resume_after_damage(service: Service) -> None:
+    """Resume all, if a backup has just replaced this home's damaged store."""
+    if (due := service.home / RESUME_NAME).exists():
+        try:
+            await _resume(service, RestoredPlaces())
+        except FractalityError as error:  # what stays paused needs attention
+            logger.warning("could not resume after the restore: %s", logged(error))
+        due.unlink()
+
+
+async def _resume(service: Service, body: RestoredPlaces) -> RestoreResumption:
     from daemon.spaces import restored_folders as restored  # slow to load
 
-    service = call.service
     await service.spaces.all()  # some may still be opening
     notes = restored.independent_paths(service.coordinator.person)
     paused = [*(MissingPlace("notes_folder", e) for e in notes), *_paused(service)]
@@ -57,7 +76,7 @@ async def resume_restored(call: Call, body: RestoredPlaces) -> web.Response:
     if gone := await asyncio.to_thread(
         lambda: [each for each in unanswered if not os.path.isdir(each.path)]
     ):
-        return json_response(RestoreResumption(gone))
+        return RestoreResumption(gone)
     places = await asyncio.to_thread(
         lambda: {
             old: None if new is None else resolved_place(new, service.home, "places")
@@ -75,7 +94,7 @@ async def resume_restored(call: Call, body: RestoredPlaces) -> web.Response:
     for space in service.covered_spaces():
         if (path := space.backups.paused_folder) is not None:
             await space.backups.change(places.get(path, path))
-    return json_response(RestoreResumption([]))
+    return RestoreResumption([])
 
 
 def _paused(service: Service) -> Iterator[MissingPlace]:

@@ -148,8 +148,10 @@ def _scoped(route: Route) -> Route:
 ROUTES: Final = tuple(_gated(_scoped(each)) for each in _DECLARED)
 
 
-async def refuse_without_device(_: Call) -> NoReturn:
+async def refuse_without_device(call: Call) -> NoReturn:
     """Refuse a request with 409, and explain how to set up a device."""
+    if (first_run := call.service.first_run) and first_run.damaged:
+        raise ConflictError(first_run.status().told)
     message = Message(
         "setup.no_device",
         "This home has no device yet. Set one up in the browser: 'fractality open'. Or"

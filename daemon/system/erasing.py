@@ -51,6 +51,8 @@ class Erasing(RunningPart):
         self._has_news = asyncio.Event()
         self._is_scrubbed = asyncio.Event()
         self._is_asked = False
+        self.after_scrub: Callable[[], Awaitable[None]] | None = None
+        """Removes erased content from the automatic backups."""
 
     async def _start(self, parts: AsyncExitStack) -> None:
         run_apart(parts, self._keep())
@@ -122,15 +124,19 @@ class Erasing(RunningPart):
             pass
         while self._empties_trash and await self._owner.run(self._empty_trash):
             pass
+        has_scrubbed = False
         while (state := await self._owner.run(self._step)) is not ScrubState.IDLE:
             if state is ScrubState.WAITING:
                 await asyncio.sleep(_RETRY_SECONDS)
             else:
+                has_scrubbed = True
                 self._is_scrubbed.clear()
                 clear_parse_caches()  # a text can be read until it is scrubbed
         files = await self._owner.run(lambda r: r.read_store(read_erased_files))
         if files:
             await self._tidy_files()
+        if has_scrubbed and self.after_scrub is not None:
+            await self.after_scrub()
         if not self._is_asked:
             self._is_scrubbed.set()
 

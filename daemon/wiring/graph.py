@@ -36,6 +36,7 @@ from daemon.sync.devices.presences import (
 from daemon.sync.live.aliases import SECRET_BYTES
 from daemon.sync.live.bodies import LiveBodies
 from daemon.sync.live.room import BodyStore
+from daemon.system.backups.automatic_backups import AutomaticBackups
 from daemon.system.backups.backup_schedule import BackupSchedule
 from daemon.system.backups.backup_writer import BackupSource, BackupWriter
 from daemon.system.backups.backups import ScheduledBackups
@@ -217,12 +218,26 @@ def make_backup_writer(store: OpenStore, spaces: SharedSpaces[Service]) -> Backu
     return BackupWriter((store.personal or store).owner, sources)
 
 
-def make_backup_schedule(store: OpenStore, writer: BackupWriter) -> BackupSchedule:
+def make_backup_schedule(
+    store: OpenStore, writer: BackupWriter, notes: NotesFolders
+) -> BackupSchedule:
     home, device = store.home, format_id(store.held.identity.device)
+    check = notes.check_unsynced
+    automatic = partial(
+        AutomaticBackups,
+        home,
+        store.key.key,
+        writer,
+        check,
+        wall_ms=store.clocks.wall_ms,
+    )
+    has_automatic = store.personal is None and store.config.automatic_backups
     return BackupSchedule(
         store.config.backup_folder,
         home,
-        lambda folder, lock: ScheduledBackups(folder, device, writer, lock),
+        lambda folder, lock: ScheduledBackups(folder, device, writer, lock, check),
         lambda name: change_settings(home, store.read_config, {"backup_folder": name}),
         store.owner,
+        check_place=check,
+        automatic_with=automatic if has_automatic else None,
     )

@@ -106,7 +106,14 @@ async def serve_peers(
     personal = store.personal.peering.folders if store.personal else None
     folders = await enter(
         SharedFolders(
-            home, identity, owner, mesh, clocks, carrier_in=carrier, personal=personal
+            home,
+            identity,
+            owner,
+            mesh,
+            clocks,
+            carrier_in=carrier,
+            personal=personal,
+            notes=notes,
         )
     )
     discovery = _discovery(store) if store.config.discovery else None

@@ -154,6 +154,20 @@ def _other_folders(
     return [each for each in found if each is not own]
 
 
+def _connect_backups(space: Service, personal: Service) -> None:
+    space.notes_folders.unsynced_places = partial(_unsynced_places, personal)
+    if (automatic := personal.backups.automatic) is not None:
+        space.erasing.after_scrub = automatic.replace_erased
+
+
+def _unsynced_places(personal: Service) -> list[Path]:
+    places: list[Path] = []
+    for space in (personal, *personal.spaces.opened):
+        places += space.backups.places()
+        places += (Path(each.path) for each in space.peering.folders.reports())
+    return places
+
+
 async def _fail_with(owner: Owner) -> None:
     await owner.wait_ended()
     raise StoreError(Message("space.store_failed", "Its store has failed."))
@@ -207,7 +221,7 @@ async def _open_service(
         token_requests = personal.token_requests
     backup_writer = make_backup_writer(store, spaces)
     database, index = store.database, store.owner.replica.index
-    return Service(
+    service = Service(
         home=store.home,
         is_shared=personal is not None,
         personal=personal,
@@ -257,6 +271,8 @@ async def _open_service(
         snapshot=lambda: GraphSnapshot(database, index, store.held.identity.device),
         erasing=erasing,
         file_copies=attachments.safe_on,
-        backups=make_backup_schedule(store, backup_writer),
+        backups=make_backup_schedule(store, backup_writer, notes),
         backup_writer=backup_writer,
     )
+    _connect_backups(service, personal or service)
+    return service

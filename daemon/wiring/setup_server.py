@@ -8,6 +8,7 @@ Rules of this file:
 """
 
 import asyncio
+import logging
 import os
 import socket
 import sys
@@ -20,7 +21,7 @@ from typing import Final
 
 import msgspec
 
-from crdt.errors import ConflictError
+from crdt.errors import ConflictError, DamagedError, FractalityError
 from crdt.store.key_sources import KeySource, StoreKey
 from daemon.access.access import access_without_store
 from daemon.access.browsers import FIRST_CODE_MS, Browsers
@@ -44,6 +45,7 @@ from daemon.core.terminal import lines_heard
 from daemon.sync.connections.internet import Internet
 from daemon.sync.pairing.nearby import nearby_deps
 from daemon.system.browser import open_address
+from daemon.system.first_run.damaged_home import DAMAGED, DamagedHome
 from daemon.system.first_run.first_run import FirstRun, SetupState
 from daemon.system.first_run.unlocking import LOCKED, Unlocking
 from daemon.system.system_service.heartbeat import keep_watchdog
@@ -59,6 +61,12 @@ from daemon.wiring.listening import bind_api_port
 from fractality_client import platform
 from transport.lifetime import run_with
 
+logger = logging.getLogger(__name__)
+
+_RESTORE: Final = (
+    "The database in {home} is damaged.\nRestore its automatic backup in your browser:"
+    " {address}\n\nWithout a browser, press Ctrl-C and run 'fractality restore'."
+)
 _INVITATION: Final = (
     "There is no device in {home} yet.\nSet one up in your browser:"
     " {address}\n\nWithout a browser, press Enter to create a new identity with this"
@@ -109,8 +117,8 @@ def make_device(
     made = initialise(home, None, None, ask_passphrase)
     sys.stdout.write(
         f"Created a new identity and device.\n\n{words_shown(made.words)}\nTo check"
-        " what you wrote down: fractality words --check\nThen make a backup:"
-        " fractality backup FILE\n\n"
+        " what you wrote down: fractality words --check\nFor daily backups on"
+        " another disk: fractality backup --schedule FOLDER\n\n"
     )
     sys.stdout.flush()
     return first
@@ -139,9 +147,41 @@ async def choose_in_browser(home: Path, config: Config) -> FirstStart:
             ending, listening = await _serve(served, config)
         key = None
         if ending is FirstRunEnd.MADE:
+            if first_run.wants_autostart:
+                await asyncio.to_thread(_turn_on_autostart, home)
             with _closed_on_error(listening):
                 key = open_key(home, first_run.wishes.ask_passphrase)
         return FirstStart(ending, listening, served.access.browsers, key)
+
+
+def _turn_on_autostart(home: Path) -> None:
+    from daemon.system.system_service.service import set_start_at_login, this_manager
+
+    try:
+        set_start_at_login(this_manager("user", home), is_on=True)
+    except (FractalityError, OSError) as error:  # the settings show that it is off
+        logger.warning("could not turn on the start at login: %s", error)
+
+
+async def restore_in_browser(
+    damaged: DamagedHome, config: Config, browsers: Browsers | None
+) -> FirstStart:
+    """Offer the automatic backup until it is restored, or the daemon is stopped.
+
+    `browsers` are signed in already. Raises `DamagedError` if no browser can come.
+    """
+    if not (
+        is_service(os.environ, sys.stdout.fileno()) or can_choose_in_browser(config)
+    ):
+        raise DamagedError(DAMAGED)
+    home, served = damaged.home, _served(damaged.home, config)
+    served.access.browsers = browsers or served.access.browsers
+    served.internet = Internet(config, home, lambda: config, _wall_ms)
+    with FirstRun(home, nearby_deps(served.internet), damaged=damaged) as first_run:
+        served.first_run = first_run
+        notify(os.environ, status(DAMAGED))
+        ending, listening = await _serve(served, config)
+    return FirstStart(ending, listening, served.access.browsers, damaged.key)
 
 
 async def unlock_in_browser(
@@ -192,9 +232,9 @@ async def _serve(
                 if is_service(os.environ, sys.stdout.fileno()):
                     notify(os.environ, *ready())
                 else:
-                    await _invite(
-                        home, config.public_url or url, served.access.browsers
-                    )
+                    text = _RESTORE if first_run and first_run.damaged else _INVITATION
+                    address = config.public_url or url
+                    await _invite(home, address, served.access.browsers, text)
                 ending = await endings.get()
     notify(os.environ, status(""), patience(120))
     return FirstRunEnd.STOPPED if stop.is_set() else ending, listening
@@ -212,14 +252,14 @@ def _served(home: Path, config: Config) -> ServedHome:
     )
 
 
-async def _invite(home: Path, url: str, browsers: Browsers) -> None:
+async def _invite(home: Path, url: str, browsers: Browsers, text: str) -> None:
     """Open the setup page in a browser, and print the options in the terminal."""
     address = url
     if sys.stdout.isatty():
         code = browsers.issue_code(_wall_ms()).code
         await asyncio.to_thread(open_address, f"{url}/#open={code}", home / OPEN_NAME)
         address += f"/#open={browsers.issue_code(_wall_ms(), FIRST_CODE_MS).code}"
-    sys.stdout.write(_INVITATION.format(home=home, address=address) + "\n")
+    sys.stdout.write(text.format(home=home, address=address) + "\n")
     sys.stdout.flush()
 
 

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from crdt.keys.phrase import parse_phrase
-from crdt.replica.backup import open_backup
+from crdt.replica.backup import open_by_phrase
 from crdt.store.database import Database
 from daemon.api.routes import ROUTES
 from daemon.core.home.setup import new_device, open_key
@@ -72,10 +72,10 @@ def pages(home):
 def test_a_script_makes_a_backup_that_lacks_it(started, tmp_path):
     """The command warns, and the phrase opens the backup."""
     words, file = phrase(started.api), tmp_path / "backup"
-    assert "words --show" in CommandLine(started.home).run("backup", str(file)).stderr
-    with open_backup(
-        file, new_device(parse_phrase(words), None).backup_key()
-    ) as backup:
+    made = CommandLine(started.home).run("backup", str(file), "--without-attachments")
+    assert "words --show" in made.stderr
+    entropy = parse_phrase(words)
+    with open_by_phrase(file, entropy, new_device(entropy, None)) as backup:
         assert words.encode() not in backup.serialize("main")
 
 

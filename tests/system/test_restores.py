@@ -52,7 +52,7 @@ def lost(tmp_path_factory):
         run("sync")
         run("backup", "--schedule", str(root / "disk"))
         wait_until(lambda: {p.suffix for p in root.glob("disk/*-files/*")} == {""})
-        assert "not included" in run("backup", str(root / "plain")).stderr
+        run("backup", str(root / "plain"), "--without-attachments")
         assert run("backup", str(root / "whole"), "--with-attachments").exit_code == 0
     shutil.rmtree(vault)
     shutil.copytree(root / "older", vault)

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, Final
 import click
 import msgspec
 
-from daemon.cli.asking import ask_new_passphrase, read_words
+from daemon.cli.asking import ask_new_passphrase, ask_present_passphrase, read_words
 from daemon.cli.commands.device import key_options, made_document, print_made
 from daemon.cli.commands.paused import print_paused
 from daemon.cli.commands.transfer import print_saved, refuse_existing, save_answer
@@ -15,9 +15,9 @@ from daemon.cli.exits import Exit
 from daemon.cli.output import hint, print_json
 from daemon.cli.recovery_phrase import remind_of_phrase
 from daemon.cli.session import Session, pass_session
-from daemon.cli.shapes import items
 from daemon.cli.text import many, safe_line
 from daemon.client import Document
+from daemon.core.home.home import DAMAGED_NAME
 
 if TYPE_CHECKING:
     from crdt.store.key_sources import KeySource
@@ -36,14 +36,18 @@ _PERSONAL_LOST: Final = (
 @click.command(short_help="Write an encrypted backup.")
 @click.argument("file", required=False, type=click.Path(dir_okay=False, path_type=Path))
 @click.option("--force", is_flag=True, help="Replace the file if it exists.")
-@click.option("--with-attachments", is_flag=True, help="Include attachments in FILE.")
+@click.option(
+    "--with-attachments/--without-attachments",
+    default=True,
+    help="Whether FILE includes attachments.  [default: it does]",
+)
 @click.option(
     "--schedule",
     metavar="FOLDER",
     type=click.Path(path_type=Path),
     help="Instead of FILE, write a daily backup with attachments to FOLDER.",
 )
-@click.option("--no-schedule", is_flag=True, help="Turn off daily backups.")
+@click.option("--no-schedule", is_flag=True, help="Stop the backups to that folder.")
 @pass_session
 def backup(
     session: Session,
@@ -58,8 +62,8 @@ def backup(
 
     Restoring it with 'fractality restore FILE' requires your recovery phrase.
 
-    It includes your shared spaces. With --space it has only that one; restore it with
-    'fractality space restore'.
+    It includes your attachments and shared spaces. With --space it has only that one;
+    restore it with 'fractality space restore'.
     """
     if (file is not None) + (schedule is not None) + no_schedule != 1:
         raise click.UsageError(
@@ -70,21 +74,16 @@ def backup(
         return
     client = session.client()
     refuse_existing(file, force=force)
-    query = {"attachments": True} if with_attachments else None
+    query = {"attachments": with_attachments}
     with client.stream("/v1/backup", query) as answer:
         written = save_answer(answer, file, "Backing up")
     print_saved(session, file, written, "Backed up to")
     remind_of_phrase(session)
-    if with_attachments:
-        if lacking := client.get(_SCHEDULE)["attachments_elsewhere"]:
-            hint(
-                f"The backup omits {many(lacking, 'attachment')} that this device does"
-                " not have."
-            )
-    elif not session.as_json and any(
-        items(each.get("/v1/files", {"limit": 1})) for _, each in session.clients()
-    ):
-        hint("Attachments are not included. To include them, add --with-attachments.")
+    if lacking := int(answer.header("Fractality-Omitted-Attachments") or 0):
+        hint(
+            f"The backup omits {many(lacking, 'attachment')} that this device does"
+            " not have."
+        )
     if omitted := answer.header("Fractality-Omitted-Spaces"):
         hint(f"It omits shared spaces that could not be read: {safe_line(omitted)}")
 
@@ -96,7 +95,7 @@ def _change_schedule(session: Session, folder: Path | None) -> None:
     if session.as_json:
         print_json(answer)
     elif path is None:
-        click.echo("Daily backups are off. Existing backups are kept.")
+        click.echo("Daily backups to a folder are off. Existing backups are kept.")
     else:
         click.echo(
             f"A backup with attachments will be written to {safe_line(path)} every day."
@@ -104,7 +103,9 @@ def _change_schedule(session: Session, folder: Path | None) -> None:
 
 
 @click.command(short_help="Restore a backup as a new device, or verify one.")
-@click.argument("file", type=click.Path(exists=True, dir_okay=False, path_type=Path))
+@click.argument(
+    "file", required=False, type=click.Path(exists=True, dir_okay=False, path_type=Path)
+)
 @click.option("--name", help="Name of this device.  [default: the host name]")
 @click.option(
     "--check",
@@ -117,7 +118,7 @@ def _change_schedule(session: Session, folder: Path | None) -> None:
 def restore(
     session: Session,
     *,
-    file: Path,
+    file: Path | None,
     name: str | None,
     is_check: bool,
     key_source: "KeySource | None",
@@ -126,10 +127,18 @@ def restore(
 
     Sync, folders and daily backups start paused; the command prints how to resume them.
     The recovery phrase is read from standard input.
+
+    Without FILE, a damaged database is set aside and replaced by its latest automatic
+    backup. Everything resumes at the next start.
     """
     from daemon.core.home.setup import refuse_existing as refuse_device
     from daemon.system.first_run.restoring import restore_backup
 
+    if file is None:
+        if is_check or name or key_source:
+            raise click.UsageError("These options need FILE.")
+        _restore_damaged(session)
+        return
     if is_check:
         _check(session, file)
         return
@@ -157,7 +166,23 @@ def restore(
         _print_space(space)
         print_paused(msgspec.to_builtins(space.paused))
     if all(each.kind != "backup_schedule" for each in made.paused):
-        hint("Daily backups are off. To start: fractality backup --schedule FOLDER")
+        hint("For daily backups on another disk: fractality backup --schedule FOLDER")
+
+
+def _restore_damaged(session: Session) -> None:
+    from daemon.system.first_run.damaged_home import examined_home
+
+    damaged = examined_home(session.home, ask_present_passphrase)
+    made, found, spaces = damaged.restore(read_words() if damaged.needs_words else "")
+    if session.as_json:
+        print_json(made_document(made) | _restored(found, spaces))
+        return
+    kept = safe_line(str(session.home / DAMAGED_NAME))
+    click.echo(f"Restored the latest backup. The damaged database is kept in {kept}.")
+    print_attachments(found)
+    for space in spaces:
+        _print_space(space)
+    print_made(session, made)
 
 
 def _check(session: Session, file: Path) -> None:

@@ -87,6 +87,8 @@ class Config(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     daemon starts in a terminal."""
     backup_folder: str | None = None
     """Folder that gets a backup each day, if it is there; `~` is the person's home."""
+    automatic_backups: bool = True
+    """Whether a backup is made each day on the home's own disk."""
     empty_trash: bool = True
     """Whether what has been in the trash for 30 days is erased for good."""
     files_mb: Annotated[int, msgspec.Meta(ge=0)] | None = None

@@ -21,6 +21,11 @@ backup, backup.unfinished
                        the backup that is being made
 given-backup           a backup that the browser sent, until a device is made from it
 backed-up              its time is that of the last complete backup
+automatic-backups      daily backups, unless they are beside the home
+last-automatic-backup  names the device of the automatic backups
+phrase.sealed          a copy of the recovery phrase, until the person confirms it
+damaged/N              a damaged store that a backup has replaced
+resume-due             the next start resumes what that restore has paused
 unfinished             the store of a new device that is being made
 joined                 the complete store of a device that joined; replaces the store
 spaces/ID              a shared space: a small home   daemon.spaces
@@ -61,6 +66,11 @@ BACKUP_NAME: Final = "backup"
 GIVEN_BACKUP_NAME: Final = "given-backup"
 FILES_NAME: Final = "files"
 BACKED_UP_NAME: Final = "backed-up"
+AUTOMATIC_NAME: Final = "automatic-backups"
+LAST_AUTOMATIC_NAME: Final = "last-automatic-backup"
+PHRASE_NAME: Final = "phrase.sealed"
+DAMAGED_NAME: Final = "damaged"
+RESUME_NAME: Final = "resume-due"
 IGNORE_NAME: Final = ".gitignore"
 _TOKEN_BYTES: Final = 32
 _TOKEN: Final = re.compile(rb"[A-Za-z0-9_-]{43}")
@@ -82,6 +92,21 @@ def has_store(home: Path) -> bool:
     """Whether the home has a device, or one that joined and is not installed yet."""
     places = (home, home / JOINED_NAME)
     return any((place / DATABASE_NAME).exists() for place in places)
+
+
+def is_default_home(home: Path) -> bool:
+    """Whether a home is the user's usual one. Any other may be a throwaway."""
+    return home.absolute() == platform.default_home(os.environ)
+
+
+def automatic_folder(home: Path) -> Path:
+    """Return the folder for automatic backups: beside the usual home, else inside.
+
+    So a throwaway home, a container and the system service write nothing outside.
+    """
+    beside = Path(f"{os.path.abspath(home)}-{AUTOMATIC_NAME}")
+    is_beside = is_default_home(home) or os.path.isdir(beside)
+    return beside if is_beside else home.absolute() / AUTOMATIC_NAME
 
 
 def make_private(home: Path) -> None:

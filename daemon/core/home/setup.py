@@ -36,7 +36,7 @@ from crdt.keys.space_keys import (
     new_space_keys,
 )
 from crdt.read_model.stream_archive import unpack_backup
-from crdt.replica.backup import open_backup, read_record
+from crdt.replica.backup import open_by_phrase, read_record
 from crdt.store.database import Connection, Database
 from crdt.store.key_sources import (
     KeySource,
@@ -170,6 +170,7 @@ def restore(
     ask_passphrase: AskPassphrase | None,
     environment: Mapping[str, str] = os.environ,
     complete: Callable[[Database, bytes], None] = lambda _store, _key: None,
+    key: StoreKey | None = None,
 ) -> InitResult:
     """Make a new device in `home` from the backup of a store, for the same person.
 
@@ -177,15 +178,16 @@ def restore(
     `InvalidError` if they are no recovery phrase, `WrongKeyError` if they are another
     person's, and `DamagedError` if the backup is damaged. A later failure leaves a home
     without a store. `complete` may add to the new store before it is in the home.
+    `key` is the home's store key, if it has one that is open already.
     """
-    identity = new_device(parse_phrase(words), name)
-    with open_backup(file, identity.backup_key()) as backup:
+    identity = new_device(entropy := parse_phrase(words), name)
+    with open_by_phrase(file, entropy, identity) as backup:
         if is_shared_backup(backup):  # else private notes would reach all its members
             raise ConflictError(OF_SHARED_SPACE)
         make_private(home)
         with locked(home):
             refuse_existing(home)
-            key = new_home_key(home, key_source, ask_passphrase, environment)
+            key = key or new_home_key(home, key_source, ask_passphrase, environment)
             with (
                 _moved_on_success(home) as folder,
                 restored_store(backup, folder, key.key, identity) as database,

@@ -85,6 +85,18 @@ def checked_folder(
     )
 
 
+def check_holds_none(folder: str, places: Sequence[Path]) -> None:
+    """Raise `InvalidError` if a folder holds a place for backups or transfers."""
+    for place in places:
+        if Path(os.path.realpath(place)).is_relative_to(folder):
+            detail = Message(
+                "notes_folder.holds_place",
+                "must not contain {path}, which is for backups or transfers",
+                path=place,
+            )
+            raise InvalidError("path", detail)
+
+
 def existing_files(folder: Path, *, is_shared: bool) -> dict[str, FileMark]:
     """Return the files that a new notes folder would sync, by relative path."""
     if not os.path.isdir(folder):

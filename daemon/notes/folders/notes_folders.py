@@ -51,6 +51,7 @@ from daemon.formats.folder_marker import has_marker
 from daemon.notes.folders.disk.marker_stamp import MarkerStamp
 from daemon.notes.folders.editor_paths import NO_EDITOR_FILES, EditorChoice
 from daemon.notes.folders.report import NotesFolderReport, report_of, scan_report
+from daemon.sync.store_and_forward.disk import in_notes_folder
 from daemon.sync.store_and_forward.scan_report import ScanReport
 from fractality_client.messages import Message
 from fractality_client.platform import quote
@@ -112,6 +113,8 @@ class NotesFolders(RunningPart):
         """Returns the folders of the other open spaces; any thread may call it."""
         self.are_spaces_settled: Callable[[], bool] = lambda: True
         """Whether no shared space is opening or closing; any thread may call it."""
+        self.unsynced_places: Callable[[], Sequence[Path]] = tuple
+        """Returns the backup folders and transfer folders of all spaces."""
         self.forward_save: ForwardInLoop | None = None
         self.wants_status_note: Final = asyncio.Event()
         """Set once any folder has a status note."""
@@ -223,6 +226,9 @@ class NotesFolders(RunningPart):
             shares_existing=shares_existing,
         )
         self._check_new(found.path)
+        if found.path not in self._used:  # in a restored one, the place is paused
+            places = self.unsynced_places()
+            await asyncio.to_thread(checks.check_holds_none, found.path, places)
         if source is None and found.path in self._used:
             source = self._used[found.path].folder.source
         if former := await self._former(found.path, source):
@@ -321,6 +327,16 @@ class NotesFolders(RunningPart):
     def paths(self) -> list[str]:
         """The paths of all folders, also of paused ones."""
         return [*self._used]
+
+    def around(self, place: Path) -> str | None:
+        """Return the notes folder, of any space, that holds a resolved path."""
+        paths = (path for each in (self, *self.other_spaces()) for path in each.paths)
+        return next(filter(place.is_relative_to, paths), None)
+
+    def check_unsynced(self, place: Path) -> None:
+        """Raise `InvalidError` if a backup folder would sync. Accesses the disk."""
+        if folder := self.around(Path(os.path.realpath(place))):
+            raise InvalidError("folder", in_notes_folder(folder))
 
     @asynccontextmanager
     async def halted_around(self, path: str) -> AsyncIterator[None]:

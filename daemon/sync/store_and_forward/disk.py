@@ -198,6 +198,15 @@ def resolved_place(text: str, home: Path, field: str = "path") -> str:
     return path
 
 
+def in_notes_folder(folder: str) -> Message:
+    """Return why a place for backups or transfers is refused."""
+    return Message(
+        "folder.in_notes_folder",
+        "must not be in the notes folder {path}, where its files would be synced",
+        path=folder,
+    )
+
+
 def _check_outside_home(path: Path, home: Path, field: str) -> None:
     """Raise `InvalidError` if a resolved path overlaps with the device's home."""
     home = home.resolve()

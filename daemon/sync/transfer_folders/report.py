@@ -111,6 +111,18 @@ class FolderProgress(msgspec.Struct, frozen=True):
     """How long its disk or network has not answered."""
 
 
+def explain_synced(notes_folder: str) -> tuple[str, str]:
+    """Return (cause, fix) for a transfer folder that lies in a notes folder."""
+    return Message(
+        "shared_folder.synced",
+        "paused, because it is in the notes folder {path}",
+        path=notes_folder,
+    ), Message(
+        "shared_folder.synced.fix",
+        "Use a transfer folder outside your notes, and delete this one.",
+    )
+
+
 def explain_access(
     folder: SharedFolder, standing: FolderStanding
 ) -> tuple[str, str] | None:

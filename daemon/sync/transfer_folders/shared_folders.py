@@ -17,7 +17,13 @@ from typing import Final, Protocol, TypeAlias
 
 import msgspec
 
-from crdt.errors import ConflictError, FractalityError, NotFoundError, StoreError
+from crdt.errors import (
+    ConflictError,
+    FractalityError,
+    InvalidError,
+    NotFoundError,
+    StoreError,
+)
 from crdt.ids import DeviceId
 from crdt.keys.identity import Identity
 from crdt.store.settings import SharedFolder, read_folders, write_folders
@@ -31,6 +37,7 @@ from daemon.sync.store_and_forward.disk import (
     FolderThread,
     checked_folder,
     files_of,
+    in_notes_folder,
 )
 from daemon.sync.store_and_forward.sealed_folder import SealedFolder
 from daemon.sync.store_and_forward.visits import Visits
@@ -42,6 +49,7 @@ from daemon.sync.transfer_folders.report import (
     explain_access,
     explain_attachments,
     explain_folder,
+    explain_synced,
 )
 from fractality_client.messages import Message
 from transport.containment import report_fault
@@ -54,6 +62,7 @@ logger = logging.getLogger(__name__)
 
 LOOK_SECONDS: Final = 3.0
 """Polling interval. A listing takes under 1 ms on a disk, and a few on a network."""
+_SETTLE_SECONDS: Final = 0.05
 SILENT_MS: Final = 60_000
 """A folder counts as unresponsive if one file operation takes this long."""
 FolderStep: TypeAlias = Callable[[], Awaitable[None]]
@@ -69,6 +78,15 @@ class AttachmentCarrier(Protocol):
 
     def count_missing(self) -> int:
         """Count the attachments that this device owes, and that are not there."""
+
+
+class SyncedNotes(Protocol):
+    """Knows the notes folders of all spaces, in which no transfer folder may lie."""
+
+    are_spaces_settled: Callable[[], bool]
+
+    def around(self, place: Path) -> str | None:
+        """Return the notes folder that holds a resolved path."""
 
 
 class _Steps(msgspec.Struct):
@@ -123,12 +141,14 @@ class SharedFolders(RunningPart):
         *,
         carrier_in: Callable[[SealedFolder], AttachmentCarrier],
         personal: "SharedFolders | None",
+        notes: SyncedNotes,
     ) -> None:
         """`carrier_in` creates the carrier for each attachment subfolder.
 
         A shared space gets the folders of the personal one as `personal`.
         """
         self._personal = personal
+        self._notes = notes
         self.of_shared_spaces: Final[set[SharedFolders]] = set()
         self._inheriting = asyncio.Lock()
         self._home = home
@@ -240,6 +260,8 @@ class SharedFolders(RunningPart):
 
         check_enrolled(self._owner.replica.roster)
         folder, is_writable = await FolderThread(self._clocks.awake_ms)(look)
+        if notes := self._notes.around(Path(folder.path)):
+            raise InvalidError("path", in_notes_folder(notes))
         former = self._used.get(folder.path)
         if all_spaces or (former is not None and former.folder.all_spaces):
             folder = msgspec.structs.replace(folder, all_spaces=True)
@@ -346,8 +368,8 @@ class SharedFolders(RunningPart):
         )
         if folder.access != "none":
             loops = (
-                self._keep(used.steps, partial(self._step, used)),
-                self._keep(used.inner_steps, used.carrier.step),
+                self._keep(folder, used.steps, partial(self._step, used)),
+                self._keep(folder, used.inner_steps, used.carrier.step),
             )
             used.tasks = [asyncio.create_task(each) for each in loops]
         self._used[folder.path] = used
@@ -359,16 +381,23 @@ class SharedFolders(RunningPart):
             with suppress(asyncio.CancelledError):
                 await task
 
-    async def _keep(self, steps: _Steps, step: FolderStep) -> None:
-        await steps.visits.keep(partial(self._visit, steps, step))
+    async def _keep(
+        self, folder: SharedFolder, steps: _Steps, step: FolderStep
+    ) -> None:
+        while not self._notes.are_spaces_settled():  # noqa: ASYNC110  # it has no event
+            await asyncio.sleep(_SETTLE_SECONDS)
+        await steps.visits.keep(partial(self._visit, folder, steps, step))
 
-    async def _visit(self, steps: _Steps, step: FolderStep) -> float:
+    async def _visit(
+        self, folder: SharedFolder, steps: _Steps, step: FolderStep
+    ) -> float:
         """Run a step; return the seconds to the next poll: folders send no events."""
         if self._mesh.view.is_paused or self._mesh.view.awaits_member:
             return LOOK_SECONDS
         asked = steps.asked
         try:
-            await step()
+            if self._notes.around(Path(folder.path)) is None:
+                await step()
         except FractalityError as error:
             # If the store of this device failed, `status` says so.
             logger.warning("could not sync a transfer folder: %s", type(error).__name__)
@@ -410,6 +439,8 @@ class SharedFolders(RunningPart):
         missing = used.carrier.count_missing()
         if missing and used.carrier.is_out_of_room and cause is None:
             cause, fix = explain_attachments(missing)
+        if notes := self._notes.around(Path(used.folder.path)):
+            cause, fix = explain_synced(notes)
         members = [self._mesh.view.member(each) for each in standing.devices]
         return FolderReport(
             path=used.folder.path,
@@ -420,7 +451,7 @@ class SharedFolders(RunningPart):
             ),
             cause=cause,
             fix=fix,
-            is_paused=used.folder.access != "write",
+            is_paused=used.folder.access != "write" or notes is not None,
             is_restored=used.folder.access == "none",
             all_spaces=used.folder.all_spaces,
         )

@@ -11,6 +11,7 @@ from crdt.replica.replica import Replica
 from crdt.store.settings import StoredSchedule, read_schedule, write_schedule
 from daemon.core.home.space_folders import home_of
 from daemon.core.writer.owner import Owner
+from daemon.system.backups.automatic_backups import AutomaticBackups
 from daemon.system.backups.backups import ScheduledBackups
 from fractality_client.messages import Message
 
@@ -25,14 +26,22 @@ class BackupSchedule:
         backups_in: Callable[[Path, asyncio.Lock], ScheduledBackups],
         store: Callable[[str | None], None],
         owner: Owner,
+        *,
+        check_place: Callable[[Path], None],
+        automatic_with: Callable[[asyncio.Lock], AutomaticBackups] | None,
     ) -> None:
-        """`store` writes the setting, or raises why it cannot."""
+        """`store` writes the setting, or raises why it cannot. `check_place` raises
+        `InvalidError` for a folder that must not be used.
+        """
+        self._check_place = check_place
         self.folder = folder
         self.paused_folder: str | None = None
         """The backup folder of the device from which this one was restored."""
         self._owner = owner
         self.lock = asyncio.Lock()
         """Held while a backup is made, by schedule or not."""
+        self.automatic = None if automatic_with is None else automatic_with(self.lock)
+        """None in a shared space, and if the person has turned them off."""
         self._home = home
         self._backups_in = backups_in
         self._store = store
@@ -44,8 +53,26 @@ class BackupSchedule:
         """The system's error message if the last backup failed."""
         return None if self._backups is None else self._backups.cause
 
+    @property
+    def lacks_other_disk(self) -> bool:
+        """Whether there are daily backups, and all are on the home's own disk."""
+        if self._backups is not None:
+            return self._backups.is_on_home_disk
+        return not self.folder and bool(self.automatic and self.automatic.has_backup)
+
+    def places(self) -> list[Path]:
+        """Return the folders that get backups."""
+        chosen = [Path(os.path.expanduser(self.folder))] if self.folder else []
+        return [*chosen, *([self.automatic.folder] if self.automatic else ())]
+
     async def keep(self) -> None:
-        """Make a backup each day, as long as there is a folder for them."""
+        """Make the automatic backups, and one each day into the chosen folder."""
+        async with asyncio.TaskGroup() as tasks:
+            if self.automatic is not None:
+                tasks.create_task(self.automatic.keep())
+            await self._keep_chosen()
+
+    async def _keep_chosen(self) -> None:
         with suppress(StoreError):  # backups are needed all the more
             stored = await self._owner.run(lambda each: each.read_store(read_schedule))
             if self.folder is None and stored is not None and stored.is_paused:
@@ -103,6 +130,7 @@ class BackupSchedule:
                     "backup.folder_in_home", "must not be in the home of this device"
                 ),
             )
+        self._check_place(path)
         if not os.access(path, os.W_OK):
             raise InvalidError(
                 "folder",

@@ -3,8 +3,10 @@
 Rule: a shared space that fails is named, and does not keep the others out.
 """
 
+import asyncio
 import secrets
 from collections.abc import AsyncIterator, Awaitable, Callable, Iterator, Sequence
+from concurrent.futures import Future
 from contextlib import ExitStack, asynccontextmanager
 from functools import partial
 from pathlib import Path
@@ -100,21 +102,20 @@ class BackupWriter(msgspec.Struct, frozen=True):
         made, sources = MadeBackup(), await self.sources()
         with ExitStack() as files:
             for source in sources:
-                key = secrets.token_bytes(KEY_BYTES) if source.space else None
+                key = secrets.token_bytes(KEY_BYTES)
                 if source.space:
                     made.keys[source.space] = []
                 if source.owner is None:
                     continue
-                write = partial(_back_up, home=source.home, now_ms=now_ms, key=key)
                 try:
-                    made.stores[source] = files.enter_context(
-                        await source.owner.run(write)
+                    made.stores[source] = await _to_its_end(
+                        _back_up(source.owner, source.home, now_ms, key, files)
                     )
                 except StoreError:
                     if source is sources[0]:
                         raise
                     continue
-                if source.space and key:
+                if source.space:
                     is_alone = source is sources[0]
                     sealed = self._sealed(key, source.owner.replica, is_alone=is_alone)
                     made.keys[source.space] = [*sealed]
@@ -136,17 +137,42 @@ class BackupWriter(msgspec.Struct, frozen=True):
                 )
 
 
-def _back_up(
-    replica: "Replica", home: Path, now_ms: int, key: bytes | None
-) -> IO[bytes]:
-    """Return an open backup whose file is deleted, so that a crash leaves none."""
-    path = home / BACKUP_NAME
-    # A daemon that was killed between the next two steps has left one.
-    path.unlink(missing_ok=True)
-    if home_of(home) != home and not replica.read_store(is_of_shared_space):
-        replica.write_store(note_shared_space)
-    replica.back_up(path, now_ms, key)
+async def _to_its_end(work: Awaitable[IO[bytes]]) -> IO[bytes]:
+    """Await a backup, even if cancelled: the next one needs its temporary file."""
+    task = asyncio.ensure_future(work)
     try:
-        return open(path, "rb", opener=platform.open_file)
+        return await asyncio.shield(task)
     finally:
-        path.unlink()
+        await asyncio.gather(task, return_exceptions=True)
+
+
+async def _back_up(
+    owner: "Owner", home: Path, now_ms: int, key: bytes, files: ExitStack
+) -> IO[bytes]:
+    """Return a backup that is open in `files`, and deleted, so a crash leaves none."""
+    path = home / BACKUP_NAME
+
+    def start(replica: "Replica") -> Future[None]:
+        path.unlink(missing_ok=True)  # a daemon that was killed may have left one
+        if home_of(home) == home:
+            own = replica.identity
+            enrolled = own.enrolment.recovery_key if own.enrolment else None
+            recovery_key = recovery_key_of(replica.roster) or enrolled
+            if recovery_key is None:  # only an upgraded device that never synced
+                return replica.start_backup(path, now_ms, own.backup_key())
+            sealed = seal_backup_key(
+                SpaceBackupKey(key, None), recovery_key, own.person_secret
+            )
+            return replica.start_backup(path, now_ms, key, sealed)
+        if not replica.read_store(is_of_shared_space):
+            replica.write_store(note_shared_space)
+        return replica.start_backup(path, now_ms, key)
+
+    def take() -> IO[bytes]:
+        try:
+            return files.enter_context(open(path, "rb", opener=platform.open_file))
+        finally:
+            path.unlink()
+
+    await asyncio.wrap_future(await owner.run(start))
+    return take()

@@ -24,8 +24,8 @@ import msgspec
 from crdt.errors import FractalityError, StoreError
 from crdt.store.key_sources import RECORD_NAME
 from crdt.store.private_files import write_private
-from daemon.core.home.home import BACKED_UP_NAME, FILES_NAME
-from daemon.system.backups.backup_writer import BackupWriter, MadeBackup
+from daemon.core.home.home import BACKED_UP_NAME, FILES_NAME, LAST_AUTOMATIC_NAME
+from daemon.system.backups.backup_writer import BackupSource, BackupWriter, MadeBackup
 from daemon.system.finding import CheckFailedError
 from fractality_client import platform
 from fractality_client.messages import Message, message_of
@@ -36,6 +36,7 @@ _FORGOTTEN_SECONDS: Final = 366 * _DAY_SECONDS
 _LOOK_SECONDS: Final = 600.0
 _CHUNK_BYTES: Final = 256 * 1024
 _SUFFIX: Final = ".backup"
+_SAME_DISK: Final = b"same disk"
 _DELETED: Final = ".deleted"
 _UNFINISHED: Final = ".unfinished"
 _KEPT: Final[tuple[tuple[int, Callable[[date], object]], ...]] = (
@@ -90,15 +91,14 @@ def copy_attachments(
 ) -> None:
     """Copy complete attachments that `folder` lacks. They are sealed, and never change.
 
-    The copy of a deleted attachment stays for at least a year. Raises `OSError` before
-    less than `reserved` bytes are free there, or if `is_over` is set.
+    Raises `OSError` before less than `reserved` bytes are free there, or if `is_over`
+    is set.
     """
     source = home / FILES_NAME
     if not source.is_dir():
         return
     folder.mkdir(mode=0o700, exist_ok=True)
-    whole = {path.name for path in source.iterdir() if not path.suffix}
-    for name in whole - {path.name for path in folder.iterdir()}:
+    for name in _whole(home) - {path.name for path in folder.iterdir()}:
         with (
             suppress(FileNotFoundError),
             open(source / name, "rb", opener=platform.open_file) as file,
@@ -108,20 +108,26 @@ def copy_attachments(
                 raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
             chunks = iter(partial(file.read, _CHUNK_BYTES), b"")
             copy_whole(chunks, folder / name, is_over)
-    _forget_deleted(folder, whole)
 
 
-def _forget_deleted(folder: Path, whole: Collection[str]) -> None:
-    """Delete copies that no retained backup needs; a marker dates each deletion."""
-    oldest_ms = min((e.time_ms for e in scheduled_backups(folder.parent)), default=0)
-    before = min(time.time() - _FORGOTTEN_SECONDS, oldest_ms / 1000)
-    for path in [each for each in folder.iterdir() if not each.suffix]:
+def _whole(home: Path) -> set[str]:
+    return {path.name for path in (home / FILES_NAME).glob("*") if not path.suffix}
+
+
+def forget_deleted(home: Path, folder: Path, before: float) -> None:
+    """Delete the copies of attachments that `home` has lacked since before a time.
+
+    A marker dates each deletion.
+    """
+    whole = _whole(home)
+    for path in [each for each in folder.glob("*") if not each.suffix]:
         mark = path.with_suffix(_DELETED)
         if path.name in whole:
             mark.unlink(missing_ok=True)
-        elif not mark.exists():
+            continue
+        if not mark.exists():
             mark.touch()
-        elif mark.stat().st_mtime < before:
+        if mark.stat().st_mtime < before:
             path.unlink()
             mark.unlink()
 
@@ -145,26 +151,37 @@ def scheduled_backups(folder: Path) -> list[ScheduledBackup]:
     return sorted(found, key=lambda each: each.time_ms)
 
 
-def note_backup(home: Path) -> None:
-    """Record the time of a complete backup, by rewriting a marker file in the home."""
-    write_private(home / BACKED_UP_NAME, b"")
+def backup_stem(device: str) -> str:
+    """Return how the names of a device's daily backups begin."""
+    return f"fractality-{device[:8]}-"
+
+
+def note_backup(home: Path, *, is_on_home_disk: bool = False) -> None:
+    """Record the time of a backup that the person asked for, in a marker file."""
+    write_private(home / BACKED_UP_NAME, _SAME_DISK if is_on_home_disk else b"")
 
 
 def backed_up_ms(home: Path) -> int | None:
     """Return when the last complete backup was made, None if there is none."""
-    try:
-        return int((home / BACKED_UP_NAME).stat().st_mtime * 1000)
-    except FileNotFoundError:
-        return None
+    markers = (home / BACKED_UP_NAME, home / LAST_AUTOMATIC_NAME)
+    times = (int(each.stat().st_mtime * 1000) for each in markers if each.exists())
+    return max(times, default=None)
 
 
 def backup_age(home: Path) -> str:
-    """Return how old the last backup is; raises `CheckFailedError` if it is too old."""
+    """Return how old the last backup is; raises `CheckFailedError` if it is too old.
+
+    Automatic backups do not count: they are lost with the disk.
+    """
     noted, made = home / BACKED_UP_NAME, home / RECORD_NAME
     now = time.time()
     since = next((path.stat().st_mtime for path in (noted, made) if path.exists()), now)
     days = int((now - since) // _DAY_SECONDS)
     told = f"the last one is {days} days old" if noted.exists() else "there is none yet"
+    if noted.exists() and noted.read_bytes() == _SAME_DISK:
+        told += ", and on the same disk as the home"
+    elif (home / LAST_AUTOMATIC_NAME).exists():
+        told += ", apart from automatic ones on the same disk as the home"
     if days > OLD_DAYS:
         raise CheckFailedError(told)
     return told
@@ -174,14 +191,22 @@ class ScheduledBackups:
     """Writes one backup a day into a folder, while the daemon runs."""
 
     def __init__(
-        self, folder: Path, device: str, writer: BackupWriter, lock: asyncio.Lock
+        self,
+        folder: Path,
+        device: str,
+        writer: BackupWriter,
+        lock: asyncio.Lock,
+        check_place: Callable[[Path], None] = lambda _: None,
     ) -> None:
         """`device` is this device's id; others may use the same folder.
 
         `lock` is held while a backup is in the home, which has space for only one.
+        `check_place` raises `InvalidError` for a folder that must not be used.
         """
-        self._folder = folder.expanduser()
-        self._stem = f"fractality-{device[:8]}-"
+        self.folder = folder.expanduser()
+        self._stem = backup_stem(device)
+        self._check_place = check_place
+        self.is_on_home_disk = False
         self._writer = writer
         self._omitted: Sequence[str] = ()
         self._lock = lock
@@ -200,29 +225,37 @@ class ScheduledBackups:
 
     async def _keep(self) -> None:
         while True:
-            try:
-                await self._step(datetime.now(UTC))
-                self.cause = None
-            except (FractalityError, OSError) as error:
-                cause = getattr(error, "strerror", None) or message_of(error)
-                if cause != self.cause:
-                    logger.warning(
-                        "scheduled backup to %s failed: %s", self._folder, error
-                    )
-                self.cause = cause
+            await self._try_step()
             await asyncio.sleep(_LOOK_SECONDS)
 
-    async def _step(self, now: datetime) -> None:
+    async def _try_step(self) -> None:
+        try:
+            await self._writer.sources()  # a space that is opening may sync the place
+            await asyncio.to_thread(self._check_place, self.folder)
+            await self._step(datetime.now(UTC))
+            self.cause = None
+        except (FractalityError, OSError) as error:
+            cause = getattr(error, "strerror", None) or message_of(error)
+            if cause != self.cause:
+                logger.warning("scheduled backup to %s failed: %s", self.folder, error)
+            self.cause = cause
+
+    async def _step(self, now: datetime, /) -> None:
         held = await asyncio.to_thread(self._held)
-        if now.date() not in held:
+        sources = await self._writer.sources()
+        disks = await asyncio.to_thread(
+            lambda: {each.stat().st_dev for each in (self.folder, sources[0].home)}
+        )
+        self.is_on_home_disk = len(disks) == 1
+        if await self._is_due(now, held):
             await self._back_up(now, held)
+            self._complete_day = None
         if self._complete_day != now.date():
             # Videos may take hours to copy; a manual backup can run meanwhile.
-            sources = await self._writer.sources()
             for each in sources:
-                name = "" if each is sources[0] else f"{each.home.name[:8]}-"
+                copies = self._copies(each, sources[0])
                 await asyncio.to_thread(
-                    self._write_attachments, now.date(), each.home, name
+                    self._write_attachments, now.date(), each.home, copies
                 )
             self._complete_day = now.date()
         if self._omitted:
@@ -233,44 +266,61 @@ class ScheduledBackups:
             )
             raise StoreError(message)
 
+    async def _is_due(self, now: datetime, held: Collection[date]) -> bool:
+        return now.date() not in held
+
+    def _copies(self, source: BackupSource, first: BackupSource) -> Path:
+        """Return the folder with the copies of a space's attachments."""
+        name = "" if source is first else f"{source.home.name[:8]}-"
+        return self.folder / f"{self._stem}{name}{FILES_NAME}"
+
     async def _back_up(self, now: datetime, held: Iterable[date]) -> None:
         now_ms = int(now.timestamp() * 1000)
         async with self._lock, self._writer.made(now_ms) as made:
-            await asyncio.to_thread(self._write, made, now.date(), held)
+            await asyncio.to_thread(self._write, made, now, held)
         self._omitted = made.omitted
 
     def _held(self) -> list[date]:
         """Return the days of which the folder has a backup of this device."""
         held: list[date] = []
-        for name in os.listdir(self._folder):
+        for name in os.listdir(self.folder):
             with suppress(ValueError):  # a file of somebody else
                 day = date.fromisoformat(name[len(self._stem) : -len(_SUFFIX)])
                 if name == self._path(day).name:
                     held.append(day)
         return held
 
-    def _write(self, made: MadeBackup, day: date, held: Iterable[date]) -> None:
-        """Copy a backup into the folder, and delete expired backups."""
+    def _write(self, made: MadeBackup, now: datetime, held: Iterable[date]) -> None:
+        """Copy a backup into the folder."""
         chunks = chain(
             made.store_chunks(has_attachments=False),
             made.last_chunks(has_attachments=False),
         )
-        copy_whole(chunks, self._path(day), self._is_over)
+        copy_whole(chunks, self._path(now.date()), self._is_over)
+        self._finish(made, now, held)
+
+    def _finish(self, made: MadeBackup, /, now: datetime, held: Iterable[date]) -> None:
+        """Record a new backup, and delete expired ones."""
         for source in made.stores:
-            note_backup(source.home)
-        for each in superfluous([*held, day]):
+            note_backup(source.home, is_on_home_disk=self.is_on_home_disk)
+        for each in superfluous([*held, now.date()]):
             self._path(each).unlink(missing_ok=True)
 
-    def _write_attachments(self, day: date, home: Path, name: str) -> None:
+    def _reserved(self, backup_bytes: int) -> int:
+        """Return how many bytes attachments must leave free."""
+        return _MOST_KEPT * backup_bytes
+
+    def _kept_since(self) -> float:
+        """Return the time before which no backup needs a deleted attachment."""
+        oldest_ms = min((e.time_ms for e in scheduled_backups(self.folder)), default=0)
+        return min(time.time() - _FORGOTTEN_SECONDS, oldest_ms / 1000)
+
+    def _write_attachments(self, day: date, home: Path, copies: Path) -> None:
         """Copy new attachments, as far as they leave room for later backups."""
-        reserved = _MOST_KEPT * self._path(day).stat().st_size
+        reserved = self._reserved(self._path(day).stat().st_size)
         try:
-            copy_attachments(
-                home,
-                self._folder / f"{self._stem}{name}{FILES_NAME}",
-                reserved,
-                self._is_over,
-            )
+            forget_deleted(home, copies, self._kept_since())
+            copy_attachments(home, copies, reserved, self._is_over)
         except OSError as error:
             cause = Message(
                 "backup.attachments_missing",
@@ -280,4 +330,4 @@ class ScheduledBackups:
             raise OSError(error.errno, cause) from None
 
     def _path(self, day: date) -> Path:
-        return self._folder / f"{self._stem}{day}{_SUFFIX}"
+        return self.folder / f"{self._stem}{day}{_SUFFIX}"

@@ -143,8 +143,8 @@ def _examine(
         yield check(
             "backup",
             lambda: backup_age(home),
-            "Create one: fractality backup FILE; or set 'backup_folder' for daily"
-            " backups",
+            "Create one on another disk: fractality backup FILE; or daily ones:"
+            " fractality backup --schedule FOLDER",
         )
     manager = manager or service.this_manager(
         "system" if home == SYSTEM_HOME else "user", home, environment

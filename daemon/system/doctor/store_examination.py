@@ -39,7 +39,8 @@ from daemon.core.home.setup import load_secrets
 from daemon.system.finding import CheckFailedError, Finding, check
 
 RESTORE: Final = (
-    "Keep this home as it is and restore a backup into a new one:"
+    "Stop Fractality, and run 'fractality restore' for the automatic backup. Or keep"
+    " this home as it is and restore a backup into a new one:"
     " fractality --home NEW restore FILE"
 )
 _KEY: Final = (

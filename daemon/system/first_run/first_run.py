@@ -28,7 +28,7 @@ from crdt.store.key_sources import (
     has_store_key,
     key_source_choices,
 )
-from daemon.core.home.home import has_store, locked
+from daemon.core.home.home import has_store, is_default_home, locked
 from daemon.core.home.setup import (
     AskPassphrase,
     InitResult,
@@ -38,6 +38,7 @@ from daemon.core.home.setup import (
 from daemon.sync.pairing.afar import InviterPlace, TypedPlace
 from daemon.sync.pairing.joining import JoinDeps, PostToInviter
 from daemon.sync.pairing.joining_home import JoinResult, join_home
+from daemon.system.first_run.damaged_home import DAMAGED, DamagedHome
 from daemon.system.first_run.given_backup import GivenBackup
 from daemon.system.first_run.restored_files import FoundAttachments
 from daemon.system.first_run.restored_spaces import RestoredSpace
@@ -57,6 +58,8 @@ class SetupState(StrEnum):
     """It has no device; the person can choose."""
     LOCKED = "locked"
     """It has a device, and waits for its passphrase."""
+    DAMAGED = "damaged"
+    """Its store is damaged; the person can restore the automatic backup."""
     MAKING = "making"
     STARTING = "starting"
     """The device is complete; the daemon begins to serve it."""
@@ -116,9 +119,14 @@ class FirstRun:
         home: Path,
         deps: JoinDeps,
         environment: Mapping[str, str] = os.environ,
+        damaged: DamagedHome | None = None,
     ) -> None:
         """`deps` are the means to find and reach a device that invites this one."""
         self.home = home
+        self.damaged = damaged
+        self.wants_autostart = damaged is None and is_default_home(home)
+        """Whether the start at login is still to be turned on, with the device."""
+        self._waiting = SetupState.DAMAGED if damaged else SetupState.EMPTY
         self.on_made: Callable[[], None] = lambda: None
         """Called once the home has its device."""
         self.wishes = DeviceWishes()
@@ -128,7 +136,7 @@ class FirstRun:
         self._words: ShownWords | None = None
         self._backup = GivenBackup(home)
         self._locked = ExitStack()
-        self._status = SetupStatus(SetupState.EMPTY, _TOLD[SetupState.EMPTY], 0)
+        self._status = SetupStatus(self._waiting, _TOLD[self._waiting], 0)
         self._changed = asyncio.Event()
 
     def __enter__(self) -> Self:
@@ -236,8 +244,13 @@ class FirstRun:
     ) -> tuple[InitResult, FoundAttachments, list[RestoredSpace]]:
         """Make a new device from the backup at a path, or from the one that was sent.
 
-        Raises what `daemon.core.home.setup.restore` raises.
+        Raises what `daemon.core.home.setup.restore` raises. A damaged home gets its
+        automatic backup.
         """
+        told = Message("setup.restoring", "Checking the backup and restoring it.")
+        if self.damaged is not None and self._status.state is SetupState.DAMAGED:
+            work = partial(asyncio.to_thread, self.damaged.restore, words)
+            return await self._run(wishes, work, told)
         self._check_empty()
         return await self._make(
             wishes,
@@ -252,7 +265,7 @@ class FirstRun:
                 ask_passphrase=wishes.ask_passphrase,
                 environment=self._environment,
             ),
-            Message("setup.restoring", "Checking the backup and restoring it."),
+            told,
         )
 
     async def recover(
@@ -291,19 +304,24 @@ class FirstRun:
         told: str = Message("setup.creating", "Setting up this device."),
     ) -> _Made:
         self._check_empty()
+        return await self._run(wishes, work, told)
+
+    async def _run(
+        self, wishes: DeviceWishes, work: Callable[[], Awaitable[_Made]], told: str
+    ) -> _Made:
         had_key = has_store_key(self.home)
         self._tell(SetupState.MAKING, told)
         self._locked.close()  # The work locks the home itself.
         try:
             return await work()
         except Exception:
-            self._tell(SetupState.EMPTY)
+            self._tell(self._waiting)
             self._locked.enter_context(locked(self.home))
             if not had_key and not has_store(self.home):
                 discard_store_key(self.home)
             raise
         finally:
-            if has_store(self.home):
+            if has_store(self.home) and self._status.state is not SetupState.DAMAGED:
                 self._words, self.wishes = None, wishes
                 self._tell(SetupState.STARTING)
                 self.on_made()
@@ -339,6 +357,7 @@ class FirstRun:
 
 _TOLD: Final[Mapping[SetupState, str]] = {
     SetupState.EMPTY: Message("setup.empty", "There is no device here yet."),
+    SetupState.DAMAGED: DAMAGED,
     SetupState.MAKING: Message("setup.creating", "Setting up this device."),
     SetupState.STARTING: Message(
         "setup.starting", "The device is complete. It starts now."

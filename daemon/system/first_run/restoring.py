@@ -4,17 +4,17 @@ import os
 import secrets
 import tempfile
 from collections.abc import Callable, Iterator, Mapping
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from pathlib import Path
-from typing import Final
+from typing import IO, Final
 
 from crdt.errors import ConflictError, DamagedError, NotFoundError
 from crdt.keys.crypto import KEY_BYTES
 from crdt.keys.phrase import parse_phrase
-from crdt.replica.backup import open_backup, verify_seal
+from crdt.replica.backup import open_by_phrase, personal_key, verify_seal
 from crdt.roster.member_names import check_member, name_of_device
-from crdt.store.database import Database
-from crdt.store.key_sources import KeySource
+from crdt.store.database import Connection, Database
+from crdt.store.key_sources import KeySource, StoreKey
 from crdt.store.settings import (
     StoredSchedule,
     read_schedule,
@@ -22,10 +22,12 @@ from crdt.store.settings import (
 )
 from crdt.store.sqlite_errors import store_errors
 from crdt.store.store_files import verify_store
+from crdt.store.unconfirmed_phrase import write_unconfirmed_phrase
 from daemon.attachments.file_store import disk_errors
 from daemon.core.home import setup
 from daemon.core.home.backup_archive import ArchiveContents, BackupArchive, open_archive
 from daemon.core.home.home import (
+    AUTOMATIC_NAME,
     FILES_NAME,
     has_store,
     locked,
@@ -79,8 +81,13 @@ def restore_backup(
     key_source: KeySource | None,
     ask_passphrase: setup.AskPassphrase | None,
     environment: Mapping[str, str] = os.environ,
+    key: StoreKey | None = None,
+    keeps_words: bool = False,
 ) -> tuple[setup.InitResult, FoundAttachments, list[RestoredSpace]]:
-    """Make a new device in `home`; raises what `setup.restore` raises."""
+    """Make a new device in `home`; raises what `setup.restore` raises.
+
+    With `keeps_words`, the store holds the phrase until the person confirms it.
+    """
     found, spaces = FoundAttachments(), list[RestoredSpace]()
 
     def complete(database: Database, key: bytes) -> None:
@@ -88,9 +95,13 @@ def restore_backup(
         spaces.extend(restorer.restore_all(parse_phrase(words)))
         folders = [home / FILES_NAME, *folders_beside(file)]
         take_attachments(database, file, archive, folders, found, is_copied=True)
+        if keeps_words:
+            with store_errors():
+                write_unconfirmed_phrase(database.writer, words)
         # A scheduled backup may not name the folder of its schedule.
         if (
             SCHEDULED_NAME.fullmatch(file.name)
+            and not file.absolute().parent.name.endswith(AUTOMATIC_NAME)
             and read_schedule(database.writer) is None
         ):
             schedule = StoredSchedule(str(file.absolute().parent), is_paused=True)
@@ -111,6 +122,7 @@ def restore_backup(
             ask_passphrase=ask_passphrase,
             environment=environment,
             complete=complete,
+            key=key,
         )
     return made, found, spaces
 
@@ -143,7 +155,7 @@ def restore_space(
                 return [restorer.restore(e, entropy, name) for e in new or spaces[:1]]
             with (
                 _store(file, archive, words, scratch) as store,
-                open_backup(store, _backup_key(words)) as backup,
+                _opened(store, words) as backup,
             ):
                 if not setup.is_shared_backup(backup):
                     # An invitation to it would give away that person's secret.
@@ -171,7 +183,7 @@ def check_backup(file: Path, words: str) -> list[RestoredSpace]:
         try:
             with (
                 _store(file, archive, words, Path(scratch)) as store,
-                open_backup(store, _backup_key(words)) as backup,
+                _opened(store, words) as backup,
             ):
                 main = checker.from_store(backup, setup.new_device(entropy, None))
         except DamagedError:
@@ -182,8 +194,20 @@ def check_backup(file: Path, words: str) -> list[RestoredSpace]:
         return [main, *checker.restore_all(entropy)]
 
 
-def _backup_key(words: str) -> bytes:
-    return setup.new_device(parse_phrase(words), None).backup_key()
+def verify_backup(file: Path, words: str) -> None:
+    """Raise `DamagedError` or `WrongKeyError` unless the phrase opens a backup."""
+    with disk_errors(), open_archive(file) as archive, file.open("rb") as plain:
+        _verify(archive.open_store() if archive else plain, words)
+
+
+def _verify(store: IO[bytes], words: str) -> None:
+    entropy = parse_phrase(words)
+    verify_seal(store, personal_key(store, entropy, setup.new_device(entropy, None)))
+
+
+def _opened(store: Path, words: str) -> AbstractContextManager[Connection]:
+    entropy = parse_phrase(words)
+    return open_by_phrase(store, entropy, setup.new_device(entropy, None))
 
 
 @contextmanager
@@ -193,7 +217,6 @@ def _store(
     """Yield the path of the personal store's backup: `file` itself, or the member of
     `archive`, verified and temporarily unpacked into `home`.
     """
-    key = _backup_key(words)
     if archive is None:
         yield file
         return
@@ -202,7 +225,7 @@ def _store(
         raise ConflictError(setup.OF_SHARED_SPACE)
     store = None
     try:
-        verify_seal(store := archive.open_store(), key)
+        _verify(store := archive.open_store(), words)
     except DamagedError:
         if contents.spaces:
             raise DamagedError(_PERSONAL_DAMAGED) from None

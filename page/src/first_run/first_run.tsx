@@ -8,6 +8,7 @@ import { Rings } from "../shell/rings.tsx";
 import { goInstead, type Place } from "../shell/route.ts";
 import { messageOf } from "../texts/messages.ts";
 import { texts } from "../texts/texts.ts";
+import { Damaged } from "./damaged.tsx";
 import { contentOf, DeviceWishes, Trouble, Wishes, type WishFields } from "./form.tsx";
 import { WithBackup, WithDevice, WithInvitation, WithWords } from "./known_person.tsx";
 import { differs, NOTHING_TYPED } from "./new_passphrase.tsx";
@@ -26,6 +27,9 @@ export function FirstRun() {
   const [form, setForm] = useState<keyof typeof FORMS | null>(null);
   const wishes = useState<WishFields>(NOTHING_TYPED);
   const [beganLocked] = useState(setup.value?.state === "locked");
+  if (setup.value?.damage) {
+    return <Damaged damage={setup.value.damage} />;
+  }
   if (beganLocked || setup.value?.state === "locked") {
     return <Unlock />;
   }

@@ -32,6 +32,13 @@ export function Backup({ space }: { space: SpaceId }) {
   return (
     <Part title={backup.title} about={space === null ? backup.about : spaceWords.backup}>
       {value && <p>{value.backed_up_at === null ? backup.none : backup.last(ago(value.backed_up_at))}</p>}
+      {value?.automatic_folder && (
+        <ul>
+          <Entry name={value.automatic_folder} ways={null}>
+            <p>{words.backups.automatic}</p>
+          </Entry>
+        </ul>
+      )}
       {value?.folder && (
         <ul>
           <Entry name={value.folder} ways={<Button onClick={() => schedule(null)}>{words.backups.stop}</Button>}>

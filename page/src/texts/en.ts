@@ -1432,6 +1432,7 @@ export const en = {
     },
     backups: {
       add: "Back up daily",
+      automatic: "Backed up automatically every day, on the same disk as your notes. If that disk fails, you need a backup on another one.",
       withFiles: "With attachments",
       withoutFiles: "Backup downloaded. It does not include attachments.",
       elsewhere: (count: number) => `Attachments missing from this device, and so from its backups: ${figure(count)}.`,
@@ -1502,6 +1503,8 @@ export const en = {
     addressWhen: "It is shown below the code, such as 192.168.1.7:7374.",
     join: "Connect",
     withBackup: "Restore a backup",
+    damaged: "Your database is damaged",
+    damagedHow: (day: string, time: string) => `Restore the automatic backup of ${day}, ${time}. Later changes come back from your notes folders and other devices, if you have any. The damaged database is kept.`,
     withBackupHow: "The backup is not changed. This computer becomes a new device.",
     path: "Or its path on this computer",
     pathWhen: "Use this for a daily backup, so that the attachments beside it are restored too.",
