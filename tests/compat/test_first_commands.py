@@ -6,12 +6,15 @@ import pytest
 
 from tests.compat.programs import TODAY, ask
 from tests.support.daemons.command_line import CommandLine
-from tests.support.daemons.daemons import node_path, serving
+from tests.support.daemons.daemons import make_home, node_path, serving
 
 
 @pytest.fixture(scope="module")
 def daemon(tmp_path_factory):
+    """Give one with a setting that only the first release had; it must still load."""
     home = tmp_path_factory.mktemp("first") / "home"
+    make_home(home)
+    (home / "config.toml").write_text('relay = "https://relay.example"\n')
     with serving(home, "--no-discovery") as running:
         yield running
 
