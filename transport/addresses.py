@@ -22,7 +22,7 @@ MAX_HOST_CHARACTERS: Final = 253
 """The longest name in the DNS."""
 MAX_LABEL_CHARACTERS: Final = 63
 MAX_PORT: Final = 65_535
-_MAX_TEXT_CHARACTERS: Final = MAX_HOST_CHARACTERS + len("[]:65535")
+MAX_ADDRESS_CHARACTERS: Final = MAX_HOST_CHARACTERS + len("[]:65535")
 _LABEL: Final = re.compile(r"[a-z0-9_]([a-z0-9_-]*[a-z0-9_])?")
 _PORT: Final = re.compile(r"[1-9][0-9]{0,4}")
 _IPv4Like: Final = re.compile(r"[0-9.]+|0x[0-9a-f]*")
@@ -102,13 +102,13 @@ def parse_address(text: str, field: str = "address") -> Address:
 
     Raises `InvalidError` with a sentence for the person who typed it.
     """
-    if len(text) > _MAX_TEXT_CHARACTERS:
+    if len(text) > MAX_ADDRESS_CHARACTERS:
         raise InvalidError(
             field,
             Message(
                 "value.too_long",
                 "must be at most {limit} characters",
-                limit=_MAX_TEXT_CHARACTERS,
+                limit=MAX_ADDRESS_CHARACTERS,
             ),
         )
     host, colon, port = text.rpartition(":")

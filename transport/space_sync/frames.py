@@ -13,13 +13,15 @@ from typing import Annotated, Final, TypeAlias
 
 import msgspec
 
+from crdt.circle_records.card import MAX_CARD_BYTES, MAX_CARD_DEVICES
 from crdt.decoding import Bytes8, Bytes16, Bytes32, Bytes64
-from crdt.envelopes.checkpoint_part import MAX_PART_BYTES
+from crdt.envelopes.checkpoint_part import MAX_PART_BYTES, MAX_PARTS
 from crdt.envelopes.confirmation import MAX_CONFIRMATION_BYTES
 from crdt.envelopes.envelope import MAX_ENVELOPE_BYTES
 from crdt.ids import CircleId, DeviceId, SpaceId
 from crdt.roster.statement import MAX_STATEMENT_BYTES
 from crdt.vectors import MAX_SEQUENCE
+from transport.addresses import MAX_ADDRESS_CHARACTERS
 from transport.frame_codec import VersionText, decode_frame, encode_message
 from transport.link import MAX_FRAME_BYTES
 
@@ -28,14 +30,10 @@ MAX_STATEMENTS: Final = 16_384
 MAX_STATEMENTS_BYTES: Final = 256 * 1024
 MAX_ENVELOPES: Final = 1024
 MAX_REFUSALS: Final = 1024
-MAX_PARTS: Final = 65_536
 MAX_PRESENCE_BYTES: Final = 32 * 1024
 MAX_ADDRESSES: Final = 32
-MAX_ADDRESS_BYTES: Final = 255
 MAX_FORWARD_BYTES: Final = 32 * 1024
 MAX_CIRCLES: Final = 32
-MAX_CARDS: Final = 16
-MAX_CARD_BYTES: Final = 4 * 1024
 MAX_CIRCLES_BYTES: Final = 256 * 1024
 MAX_FILE_NEWS_BYTES: Final = 64 * 1024
 MAX_FILE_PIECE_BYTES: Final = 264 * 1024
@@ -239,7 +237,7 @@ class Addresses(_Frame, frozen=True, tag=65):
             tuple[
                 _Device,
                 Annotated[
-                    str, msgspec.Meta(min_length=1, max_length=MAX_ADDRESS_BYTES)
+                    str, msgspec.Meta(min_length=1, max_length=MAX_ADDRESS_CHARACTERS)
                 ],
             ],
             ...,
@@ -267,7 +265,7 @@ class OwnCircle(_Frame, frozen=True):
             Annotated[bytes, msgspec.Meta(min_length=1, max_length=MAX_CARD_BYTES)],
             ...,
         ],
-        msgspec.Meta(max_length=MAX_CARDS),
+        msgspec.Meta(max_length=MAX_CARD_DEVICES),
     ]
     """The addresses of the person's devices within the circle."""
     has_left: bool

@@ -40,10 +40,11 @@ from daemon.sync.recovery.source import FoundStatements, NothingFoundError
 from fractality_client.messages import Message
 from transport.addresses import Address
 from transport.dialing.endpoint import PostError, post
+from transport.space_sync.frames import MAX_STATEMENTS
 
 HANDLER_NAME: Final = "recover"
 """The name of the endpoint's handler for recovery requests."""
-MAX_STATEMENTS: Final = 16_384
+
 _REPEATS: Final = 5
 _REPEAT_SECONDS: Final = 1.0
 """The delay before a retry, since the endpoint limits concurrent requests."""
