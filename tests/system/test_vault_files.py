@@ -56,6 +56,19 @@ def test_a_vault_comes_in_with_its_pictures(folder: Path) -> None:
         assert "Nothing changed" in run(daemon, "import", str(folder / "vault"))
 
 
+@pytest.mark.posix("symbolic links")
+def test_a_link_in_place_of_a_folder_is_named_and_deletes_nothing(folder: Path) -> None:
+    """The pictures were moved to another disk."""
+    make_home(folder / "home")
+    with serving(folder / "home") as daemon:
+        run(daemon, "import", str(folder / "vault"))
+        moved = (folder / "vault/images").rename(folder / "images")
+        (folder / "vault/images").symlink_to(moved)
+        result = CommandLine(daemon.home).run("import", str(folder / "vault"))
+        assert "as symbolic links: images" in result.output
+        assert daemon.api.get(node_path("images/boat.png"))["type"] == "file"
+
+
 def test_an_export_has_the_pictures_and_comes_back(folder: Path) -> None:
     """Files lie under their paths again, and another device gets an equal graph."""
     out = folder / "out"

@@ -24,6 +24,7 @@ from daemon.formats.ignore_rules import (
     IgnoreFileError,
     IgnoreRules,
     flattened,
+    literal,
     read_rules,
 )
 from daemon.formats.note_apps.advice import is_hidden_json
@@ -83,6 +84,8 @@ class Notes(msgspec.Struct):
     """Number of files that are hidden, links, devices, or only serve a program."""
     ignored: int = 0
     """Number of files and folders that its ignore file names."""
+    links: list[str] = []
+    """The symbolic links that are neither hidden nor ignored."""
     unreadable: dict[str, str] = {}
     """Files that could not be read, with the reason; filled while streaming."""
     remarks: list[str] = []
@@ -256,22 +259,25 @@ def find_notes(folder: Path) -> Notes:
         others += hidden_json
     for file, size in others:
         notes.add_sized(file, size)
-    if rules.marked or any(rules.inner_patterns()):
+    if rules.marked or notes.links or any(rules.inner_patterns()):
         _ignore_below(notes, rules, is_export=is_export)
     return notes
 
 
 def _ignore_below(notes: Notes, rules: IgnoreRules, *, is_export: bool) -> None:
-    """Add shared spaces' folders, and the ignore files of subfolders, to the archive's
-    ignore file. Report the folders that are left out.
+    """Add shared spaces' folders, links, and the ignore files of subfolders, to the
+    archive's ignore file, so that nothing there counts as deleted. Report them.
     """
-    notes.ignore_file = flattened(rules).encode(errors="replace")
+    patterns = flattened(rules), *(f"/{literal(each)}" for each in notes.links)
+    notes.ignore_file = "\n".join(patterns).encode(errors="replace")
     if not rules.text:
         notes.add_sized(Path(IGNORE_FILE), len(notes.ignore_file))
         notes.files.insert(int(is_export), notes.files.pop())
     notes.ignored -= len(rules.marked)
     if marked := ", ".join(sorted(rules.marked)):
         notes.remarks.append(f"Left out, as folders of shared spaces: {marked}.")
+    if links := ", ".join(notes.links):
+        notes.remarks.append(f"Left out, as symbolic links: {links}.")
     for folder, reason in sorted(rules.unreadable.items()):
         notes.remarks.append(f"Left out: {folder}. Its {IgnoreFileError(reason)}.")
 
@@ -299,6 +305,8 @@ def _walk(
         }
         kept = sorted(name for name in files if not rules.ignores(original[name]))
         notes.ignored += len(shown) - len(folders) + len(files) - len(kept)
+        visible = (e for e in (*folders, *kept) if not e.startswith("."))
+        notes.links += (start + e for e in visible if os.path.islink(Path(place, e)))
         yield place, inner, kept
 
 
