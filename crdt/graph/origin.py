@@ -130,9 +130,10 @@ def with_origin(metadata: Metadata, origin: Origin | None) -> Metadata:
         rest[FORMER] = [item_tag(item), *former_items(metadata)][:_MOST_FORMER]
     made = _makers(metadata)
     keys = {tag[:_DIGITS] for tag in made.values()}
+    has_left = item is not None and metadata[ORIGIN].get("source") != origin.source
     if len(made) == 1:  # otherwise the files merged under one name
         rest |= dict.fromkeys(made, keys.pop() + item_tag(origin.item))
-    elif len(keys) == 1 and len({*made.values()}) > 1:
+    elif len(keys) == 1 and (has_left or len({*made.values()}) > 1):
         rest[_APART] = keys.pop()
     return {**rest, ORIGIN: msgspec.to_builtins(origin)}
 
@@ -250,9 +251,15 @@ def is_made_in(node: Node, folder: str = "") -> bool:
     return any(name.startswith(start) for name in _own_makers(node))
 
 
+def making_folders(node: Node) -> set[str]:
+    """Return the ids of the notes folders in which a node's file was created."""
+    names = _own_makers(node).keys() - {_APART}
+    return {name.removeprefix(_MADE).partition("/")[0] for name in names}
+
+
 def is_mixture(node: Node) -> bool:
     """Whether a node conflates files that were created separately under one name, and
-    had different names by the time the devices synced.
+    had different names or sources by the time the devices synced.
     """
     return len(_makers(node.metadata)) > 1 and len({*_own_makers(node).values()}) > 1
 

@@ -90,6 +90,9 @@ class NewNotesFolder(shapes.Request, frozen=True):
     """Whether it syncs Obsidian's community plugins, which are code."""
     status_note: bool = False
     """Whether a note at its top lists what needs attention."""
+    deleted: bool = False
+    """For a folder that was removed: whether the files that are missing since then are
+    deleted on all devices. Else they are written again."""
 
 
 class NotesFolderChange(shapes.Request, frozen=True):
@@ -230,6 +233,7 @@ async def post_notes_folder(call: Call, body: NewNotesFolder) -> web.Response:
         shares_existing=body.share_existing,
         editor=EditorChoice(body.settings, body.plugins),
         has_status_note=body.status_note,
+        deletes_missing=body.deleted,
     )
     return json_response(notes_folder_document(call, report), HTTPStatus.CREATED)
 

@@ -1,8 +1,11 @@
 """The Linux implementation. It also documents the names that `posix` lacks."""
 
 import errno
+import fcntl
 import os
 import re
+import signal
+import stat
 import sys
 import time
 from collections.abc import Callable, Collection, Iterator, Mapping
@@ -29,6 +32,7 @@ GUARDS_FOLDERS: Final[bool] = False
 _MOUNTS: Final = Path("/proc/self/mounts")
 _MOUNT_INFO: Final = Path("/proc/self/mountinfo")
 _POWER_SUPPLIES: Final = Path("/sys/class/power_supply")
+_DELEGATING: Final = frozenset({"nfs", "nfs4", "cifs", "smb3"})
 _HERE: Final = -100
 """`AT_FDCWD`: paths begin in the working directory."""
 _PR_SET_DUMPABLE: Final = 4
@@ -151,16 +155,56 @@ def watched_path(folder: Path) -> str:
 
 def needs_polling(folder: Path) -> bool:
     """Whether a folder gets no change events, as on a Windows drive under WSL."""
-    if "microsoft" not in os.uname().release.lower():
+    is_wsl = "microsoft" in os.uname().release.lower()
+    return is_wsl and _file_system(folder) in {"9p", "drvfs", "virtiofs"}
+
+
+def is_held(file: Path) -> bool:
+    """Whether a program has a file open for writing, so that it must not be replaced.
+
+    The kernel refuses a read lease on such a file.
+    """
+    try:
+        descriptor = os.open(file, os.O_RDONLY | posix.NO_FOLLOW)
+    except OSError:
         return False
+    try:
+        # A writer that comes during the lease causes a signal, and SIGIO would kill us.
+        fcntl.fcntl(descriptor, fcntl.F_SETSIG, signal.SIGURG)
+        fcntl.fcntl(descriptor, fcntl.F_SETLEASE, fcntl.F_RDLCK)
+        fcntl.fcntl(descriptor, fcntl.F_SETLEASE, fcntl.F_UNLCK)
+    except OSError as error:
+        real = Path(os.path.realpath(file))
+        # A network disk also refuses if its server has not delegated the file.
+        if error.errno == errno.EAGAIN and _file_system(real) not in _DELEGATING:
+            return True
+        return _has_writer(str(real))
+    finally:
+        os.close(descriptor)
+    return False
+
+
+def _has_writer(file: str) -> bool:
+    """Whether a process that this user may inspect has a file open for writing."""
+    for descriptors in Path("/proc").glob("[0-9]*/fd"):
+        with suppress(OSError), os.scandir(descriptors) as links:
+            for link in links:
+                with suppress(OSError):  # it was closed meanwhile
+                    is_same = os.readlink(link) == file
+                    if is_same and os.lstat(link).st_mode & stat.S_IWUSR:
+                        return True
+    return False
+
+
+def _file_system(path: Path) -> str:
     kind, longest = "", -1
     with suppress(OSError):
         for line in _MOUNTS.read_bytes().splitlines():
             _, escaped, found, *_ = line.split()
             place = _unescaped(escaped)
-            if len(place) >= longest and folder.is_relative_to(os.fsdecode(place)):
+            if len(place) >= longest and path.is_relative_to(os.fsdecode(place)):
                 kind, longest = os.fsdecode(found), len(place)
-    return kind in {"9p", "drvfs", "virtiofs"}
+    return kind
 
 
 def forbid_core_files() -> None:

@@ -107,6 +107,10 @@ def copy_attributes(source: str, target: str) -> None:
         ctypes.CDLL(None).copyfile(*paths, None, _COPY_ATTRIBUTES)
 
 
+def is_held(file: Path) -> bool:  # macOS has no leases
+    return False
+
+
 def write_back(file: int) -> None:  # no call does this for one disk
     return
 

@@ -129,11 +129,6 @@ def touched_ns(file: str, found: os.stat_result) -> int:
     return found.st_ctime_ns
 
 
-def is_held(file: Path) -> bool:
-    """Whether another program has a file open, so that it cannot be replaced."""
-    return False
-
-
 def means_held(error: OSError) -> bool:
     """Whether an error means that another program has the file open."""
     return False

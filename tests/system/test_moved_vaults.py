@@ -5,6 +5,7 @@ import shutil
 import pytest
 
 from tests.support.daemons.daemons import wait_until
+from tests.support.daemons.device_groups import start
 from tests.support.daemons.households import (
     files_of,
     household,
@@ -73,17 +74,35 @@ def test_a_moved_vault_goes_on_with_its_options_and_its_shared_folder(two):
     assert not ada.api.get("/v1/conflicts")["items"]
 
 
-def test_what_is_done_while_a_folder_is_removed_counts_as_edits(two):
-    """Deleted files stay away, and nothing is a conflict."""
+@pytest.mark.parametrize("flags", [(), ("--deleted",)])
+def test_adding_a_removed_folder_again_deletes_only_on_request(two, flags):
+    """Edits and renames count as usual, and nothing is a conflict."""
     ada, desk = two
     run(ada, "folder", "remove", vault(ada))
     assert not folders(ada)
-    wanted = work_in(vault(ada))
+    wanted = work_in(vault(ada)) | ({} if flags else {"Idea.md": FILES["Idea.md"]})
 
-    run(ada, "folder", "add", vault(ada))
+    run(ada, "folder", "add", vault(ada), *flags)
 
-    wait_until(lambda: files_of(desk) == wanted)
+    wait_until(lambda: files_of(desk) == files_of(ada) == wanted)
     assert not ada.api.get("/v1/conflicts")["items"]
+
+
+def test_two_vaults_of_one_name_get_different_sources():
+    """Each is added while the other computer is off."""
+    work = {"Clients.md": "Two.\n", "Tea.md": "For the office.\n", "Bill.md": "9.\n"}
+    with household() as house:
+        ada = house.first("ada")
+        desk = house.further(ada, "desk")
+        for one, other, files in ((ada, desk, FILES), (desk, ada, work)):
+            other.stop()
+            save(one, files)
+            run(start(one) if one is desk else one, "folder", "add", vault(one))
+            wait_until(lambda one=one: folders(one)[0]["in_step"])
+        start(ada)
+        wait_until(lambda: folders(desk)[0]["source"] != folders(ada)[0]["source"])
+        wait_calm(ada, desk)
+        assert (files_of(ada), files_of(desk)) == (FILES, work)
 
 
 @pytest.mark.parametrize("way", ["copied", "partly moved"])

@@ -64,6 +64,10 @@ class NotesFolder(msgspec.Struct, frozen=True, array_like=True):
     """If it is the very folder of a restored backup: the newest time of a file then."""
     last_change_ms: int = 0
     """Of a restored folder: the time of the last change of any node in the backup."""
+    restores_missing: bool = False
+    """Whether it was just added again, so that its missing files are no deletions."""
+    is_founding: bool = False
+    """Whether it began a new source, and the files that it had are not all read yet."""
 
 
 YOUNG: Final = -1

@@ -83,6 +83,12 @@ folder.add_command(rename)
     " that are already in it.",
 )
 @click.option("--status-note", is_flag=True, help=_STATUS_NOTE)
+@click.option(
+    "--deleted",
+    is_flag=True,
+    help="For a folder that you had stopped syncing: delete its missing files on all"
+    " devices, instead of writing them again.",
+)
 @pass_session
 def add(
     session: Session,
@@ -93,6 +99,7 @@ def add(
     with_new_thoughts: bool,
     share_existing: bool,
     status_note: bool = False,
+    deleted: bool = False,
 ) -> None:
     """Start syncing the notes folder PATH with your graph.
 
@@ -117,6 +124,7 @@ def add(
             "new_thoughts": with_new_thoughts,
             "ignore": ignore,
             "share_existing": share_existing,
+            "deleted": deleted,
             "status_note": status_note,
         }
         added: Document = session.client().call("POST", "/v1/notes-folders", asked)

@@ -31,7 +31,9 @@ from daemon.notes.folders.baseline import Baseline
 from daemon.notes.folders.disk import ignore_file
 from daemon.notes.folders.disk.errors import (
     ERASED,
+    HELD,
     NO_FILE,
+    NOT_FOLLOWED,
     PASSING_MS,
     NoteChangedError,
 )
@@ -95,6 +97,8 @@ class CycleDeps(msgspec.Struct, frozen=True):
     is_read_only: Callable[[], bool]
     """Whether the graph is read-only, so that only files can be changed."""
     others: OtherSpaces | None = None
+    rename_source: Callable[[str], object] = bool
+    """Ends this cycle, and starts one for the same folder with another source."""
 
 
 class FolderCycle:
@@ -163,7 +167,8 @@ class FolderCycle:
         unwritten = self._writes.permissions.failed | dict(
             self._writes.blocked.values()
         )
-        return self._files.skipped | unwritten | self._files.left_out
+        links = dict.fromkeys(self._disk.walked.links, NOT_FOLLOWED)
+        return links | self._files.skipped | unwritten | self._files.left_out
 
     @property
     def remarks(self) -> Mapping[str, str]:
@@ -256,6 +261,8 @@ class FolderCycle:
         pending. Raises `FolderFaultError`, `IgnoreFileError` or a `StoreError`; the
         next call then starts again from the stored baseline.
         """
+        if self._awaits_namesakes():
+            return _OTHER_SPACES_MS
         is_complete = False
         try:
             self._graph.store_inode(self._disk.check())
@@ -280,6 +287,8 @@ class FolderCycle:
             self._graph.intake.remarks.update(self._baseline, self._nodes.visible)
             if not self._files.seen:
                 self._graph.intake.stale_saves.expire()
+            if self.waiting() == set():
+                self._graph.end_founding()
             is_complete = True
         finally:
             self._is_begun = is_complete
@@ -295,6 +304,18 @@ class FolderCycle:
     def cancel_transfers(self) -> None:
         """Drop all jobs of the worker, with their temporary files."""
         self._transfers.release(lambda _: False)
+
+    def _awaits_namesakes(self) -> bool:
+        """Part this folder from unlike ones of its name; return whether it waits."""
+        namesakes = self._graph.namesakes
+        if SHARED_STATE_KEY in self._touched or not self._is_begun:
+            namesakes.compare()
+        namesakes.move(self._touched)
+        if namesakes.new_source is None:
+            return namesakes.is_waiting
+        self._folders.restore()
+        self._deps.rename_source(namesakes.new_source)
+        return True
 
     def _begin(self) -> None:
         """Load the baseline, recover interrupted writes, and compare everything."""
@@ -482,10 +503,13 @@ class FolderCycle:
             self.saves.former.follow(others.readers(), vault)
             self.saves.inherit_bases(saved)
         nodes = () if self._deps.is_read_only() else self.saves.take(saved, forward)
-        if nodes:
-            paths, self.saves.new_paths = [*files, *self.saves.new_paths], set()
+        held, self.saves.held = self.saves.held, set()
+        if nodes or held:
+            paths = [*(e for e in files if e not in held), *self.saves.new_paths]
+            self.saves.new_paths = set()
             self._queue(Followup(nodes={*keys, *nodes}, settled=paths))
-        return bool(nodes)
+            self._files.left_out |= dict.fromkeys(held, HELD)
+        return bool(nodes or held)
 
     def _sync_folders(self, actions: Sequence[FileAction]) -> None:
         # A missing folder may be part of a mass deletion, so unlist none while files

@@ -2,6 +2,7 @@
 
 Such a folder keeps its baseline, so what was done in it meanwhile syncs as usual. Rule:
 only the very same folder does. In a copy, a missing file need not be a deleted one.
+Nor is it in a folder that the person had stopped syncing, unless they say so.
 """
 
 import os
@@ -45,6 +46,7 @@ def continuing(former: NotesFolder, added: NotesFolder) -> NotesFolder:
         added,
         mark=former.mark,
         is_joining=former.is_joining,
+        is_founding=former.is_founding,
         backup_ms=former.backup_ms,
         added_ms=former.added_ms,
         shared_paths=former.shared_paths,
@@ -58,6 +60,7 @@ def continuing(former: NotesFolder, added: NotesFolder) -> NotesFolder:
     )
     return replace(
         kept,
+        restores_missing=former.restores_missing,
         has_new_thoughts=former.has_new_thoughts or added.has_new_thoughts,
         has_status_note=former.has_status_note or added.has_status_note,
         syncs_settings=settings.syncs_settings,

@@ -14,6 +14,7 @@ from crdt.store.sources.ignored_files import IgnoreRecord
 from crdt.store.sources.notes_folders import NotesFolder
 from daemon.core.clocks import Clocks
 from daemon.notes.folders.cycle import CycleDeps, FolderCycle
+from daemon.notes.folders.disk.errors import NOT_FOLLOWED
 from daemon.notes.folders.disk.ignored_files import OtherRecords
 from daemon.notes.folders.editor_paths import NO_EDITOR_FILES, EditorChoice
 from daemon.notes.folders.graph.folder_graph import FolderGraph
@@ -28,6 +29,8 @@ from daemon.notes.links.linker import GetLinker
 
 _Jobs: TypeAlias = queue.SimpleQueue[Callable[[], None] | None]
 _END_SECONDS: Final = 3.0
+_NOTICES: Final = CONFLICT_COPY, NOT_FOLLOWED
+"""The reasons to leave a path out that no amount of syncing ends."""
 
 
 class Activity(msgspec.Struct):
@@ -68,7 +71,7 @@ class KeptFolder:
         return (
             self.watcher.is_watching
             and self.runner.is_idle
-            and all(why == CONFLICT_COPY for why in self.runner.left_out.values())
+            and all(why in _NOTICES for why in self.runner.left_out.values())
         )
 
     def end(self) -> None:
@@ -104,6 +107,7 @@ def kept_folder(
     is_read_only: Callable[[], bool],
     others: OtherSpaces | None = None,
     ignored: tuple[IgnoreRecord, OtherRecords],
+    rename_source: Callable[[str], object] = bool,
 ) -> KeptFolder:
     """Start syncing a folder; `number` is its number in the store.
 
@@ -121,6 +125,8 @@ def kept_folder(
     disk, jobs = NotesDisk(folder, progress.advance, space), _Jobs()
     disk.ignored.record, disk.ignored.others = ignored
     disk.ignored.is_unsaved = disk.ignored.record != IgnoreRecord()
-    deps = CycleDeps(files, jobs.put, clocks.awake_ms, is_read_only, others)
+    deps = CycleDeps(
+        files, jobs.put, clocks.awake_ms, is_read_only, others, rename_source
+    )
     cycle = FolderCycle(disk, graph, deps)
     return KeptFolder(Path(folder.path), cycle, progress, jobs, disk.editor)

@@ -82,6 +82,8 @@ class LateSaves:
         self._paired: set[NodeKey] = set()
         self.new_paths: set[str] = set()
         """The paths to which saves were moved. The caller clears this set."""
+        self.held: set[str] = set()
+        """The saves that wait until they are closed. The caller clears this set."""
         self._forwarded: dict[str, tuple[str, int]] = {}
 
     @property
@@ -224,6 +226,8 @@ class LateSaves:
         )
         if is_copy or not is_save or _resembles(saved, held):
             return []
+        if there is None and self._waits(path):
+            return []
         base = closest(saved, versions)
         is_unsure = common_lines(base, saved) != base and self._may_lack_base(key, path)
         if not graph.merge(key, Edit(base, saved, is_base_inferred=is_unsure)):
@@ -284,6 +288,8 @@ class LateSaves:
             versions = self._versions(node.key, path)
             if node.key in self._baseline.entries or not _is_save_of(saved, versions):
                 continue
+            if self._waits(path):
+                continue
             has_base = saved in versions or not self._may_lack_base(node.key, path)
             outcome = forward(node, versions if has_base else (), saved)
             is_copy = saved in versions and node.key not in self._paired
@@ -317,6 +323,12 @@ class LateSaves:
 
     def _content(self, path: str) -> bytes:
         return self._disk.contents([path], MAX_NOTE_BYTES).get(path, b"")
+
+    def _waits(self, path: str) -> bool:
+        """Whether a save cannot be removed yet, as a program is still writing it."""
+        if self._disk.is_held(path):
+            self.held.add(path)
+        return path in self.held
 
     def _remove(self, path: str, saved: bytes) -> None:
         with suppress(NoteChangedError):  # the next round takes the new save

@@ -15,6 +15,8 @@ Rules of this file:
 4. A problem with one file or subfolder does not stop the folder. A file that the system
    lists is never reported as gone.
 5. A temporary file never has wider permissions than the final file will have.
+6. A file that a program has open for writing is not replaced or removed, because what
+   the program writes later would be lost. That is checked before and afterwards, too.
 """
 
 import hashlib
@@ -292,6 +294,15 @@ class NotesDisk:
             if error.errno not in REFUSED_NAMES:
                 raise BlockedFileError(read_failure(error, whole)) from error
 
+    def is_held(self, path: str) -> bool:
+        """Whether a program has a file open, so that it must stay in its place."""
+        return platform.is_held(self._root / path)
+
+    def check_closed(self, path: str) -> None:
+        """Raise `BlockedFileError` if a file `is_held`."""
+        if self.is_held(path):
+            raise BlockedFileError(HELD)
+
     def note_moved(self, path: str, to: str) -> None:
         """Record that a missing file may have moved to `to`, so that it does not count
         as deleted while `to` is unreadable.
@@ -410,8 +421,7 @@ class NotesDisk:
         """
         temporary, folder = self.aside(path), posixpath.dirname(path)
         self._check_way(path)
-        if platform.is_held(self._root / path):  # fail before writing in vain
-            raise BlockedFileError(HELD)
+        self.check_closed(path)  # fail before writing in vain
         with self._faults():
             self._make_folder(folder)
             try:
@@ -454,6 +464,7 @@ class NotesDisk:
             platform.copy_attributes(self._at(path), self._at(temporary))
             platform.copy_creation_time(self._at(path), self._at(temporary))
             self._narrow(temporary, path)
+            self.check_closed(path)
         # Take the mark before the rename: afterwards, another program may already have
         # replaced the file.
         found = self.mark(temporary)
@@ -466,12 +477,16 @@ class NotesDisk:
                 _rename_to_new(here, there)
             elif not exchange(here, there):
                 os.replace(here, there)
-            elif before.is_renamed(self.mark(temporary)):
+            elif self._is_untouched(temporary, before):
                 self.discard(temporary)
             else:
                 exchange(here, there)
-                if not found.is_renamed(self.mark(temporary)):  # saved yet again
+                if self.is_held(temporary):  # both versions have a writer
+                    self._keep_beside(temporary, path)
+                elif not found.is_renamed(self.mark(temporary)):  # saved yet again
                     exchange(here, there)
+                    if self.is_held(temporary):
+                        self._keep_beside(temporary, path)
                 raise NoteChangedError(CHANGED)
         placed = self.mark(path)
         return placed if placed and found.is_renamed(placed) else found
@@ -551,11 +566,15 @@ class NotesDisk:
         `is_done` can tell after a crash whether the removal happened.
         """
         before, leaving = self._check_same(path, expected), leaving or self.aside(path)
+        self.check_closed(path)
         with self._faults(), changes():
             os.rename(self._root / path, self._root / leaving)
-            if before is None or not before.is_renamed(self.mark(leaving)):
-                with suppress(FileExistsError):  # it was saved again meanwhile
+            if before is None or not self._is_untouched(leaving, before):
+                try:
                     rename_if_free(self._at(leaving), self._at(path))
+                except FileExistsError:  # it was saved again meanwhile
+                    if self.is_held(leaving):
+                        self._keep_beside(leaving, path)
                 raise NoteChangedError(CHANGED)
             self.discard(leaving)
             self.folders.prune(posixpath.dirname(path))
@@ -573,6 +592,16 @@ class NotesDisk:
         self.walked = WalkedPaths()
         self.folders.empty = self.walked.empty
         return files_below(self.classifier(is_wanted), passed, self.walked)
+
+    def _is_untouched(self, displaced: str, before: FileMark) -> bool:
+        """Whether no program has opened or saved a file since it had a mark."""
+        # In this order: a writer that closes the file in between has changed its mark.
+        return not self.is_held(displaced) and before.is_renamed(self.mark(displaced))
+
+    def _keep_beside(self, displaced: str, path: str) -> None:
+        """Give a displaced file a name beside `path`, under which it syncs."""
+        name = second_version(path, hashlib.sha256(displaced.encode()).digest())
+        rename_if_free(self._at(displaced), self._at(name))
 
     def _check_mounted(self, path: str) -> None:
         if self.mounts.missing_around(path) is not None:

@@ -24,7 +24,7 @@ from crdt.errors import (
 )
 from crdt.graph.records import SHARED_STATE_KEY, UNLISTED
 from crdt.ids import NodeKey, has_control_characters
-from crdt.read_model.origins import has_notes
+from crdt.read_model.origins import has_notes, source_names
 from crdt.replica.replica import Replica
 from crdt.replica.results import Committed
 from crdt.store.database import Connection
@@ -196,14 +196,16 @@ class NotesFolders(RunningPart):
         has_status_note: bool = False,
         bases: "Sequence[BasedFile]" = (),
         is_paused: bool = False,
+        deletes_missing: bool = False,
     ) -> NotesFolderReport:
         """Start syncing the folder at the path `text`; `ignore` is added to its ignore
         file.
 
         It takes the place of a restored folder that has its path, or that has its
         source and is shared or not there. A personal folder that was moved or removed
-        keeps its baseline. `others` are the folders of the other spaces. Inside one of
-        those it must be empty, unless it `shares_existing` files. `bases` is the
+        keeps its baseline; a removed one gets its missing files again, unless it
+        `deletes_missing` ones. `others` are the folders of the other spaces. Inside one
+        of those it must be empty, unless it `shares_existing` files. `bases` is the
         baseline with which it begins. Raises `InvalidError` or `ConflictError`.
         """
         from daemon.notes.folders import folder_checks as checks
@@ -233,11 +235,14 @@ class NotesFolders(RunningPart):
             source = self._used[found.path].folder.source
         if former := await self._former(found.path, source):
             source = former.source
+        is_founding = source is None and self.space is None and bool(found.items)
         if source is None:
             is_first = not await self._owner.run(lambda e: e.read_store(has_notes))
             items = [] if is_first else await asyncio.to_thread(sampled_notes, found)
             kept = [each.source for each in known]
             source = await self._owner.run(lambda e: source_of(e, found, items, kept))
+            names = await self._owner.run(lambda e: e.read_store(source_names))
+            is_founding = is_founding and source not in names
         await asyncio.to_thread(checks.write_patterns, found, ignore)
         folder = NotesFolder(
             path=found.path,
@@ -247,6 +252,7 @@ class NotesFolders(RunningPart):
             has_new_thoughts=has_new_thoughts,
             is_paused=is_paused,
             is_joining=True,
+            is_founding=is_founding,
             syncs_settings=editor.settings,
             syncs_plugins=editor.plugins,
             added_ms=(now_ms := self._clocks.wall_ms()),
@@ -255,6 +261,7 @@ class NotesFolders(RunningPart):
             has_status_note=has_status_note,
         )
         if former is not None:
+            folder = replace(folder, restores_missing=not deletes_missing)
             return await self._store_continued(former, folder)
         if self.space is None:
             return await self._store_new(folder, bases)
@@ -641,6 +648,9 @@ class NotesFolders(RunningPart):
             is_read_only=self._is_read_only,
             others=NeighbourFolders(self, self._loop),
             ignored=(self._ignore_record(used.folder), self._other_ignore_records),
+            rename_source=lambda name: asyncio.run_coroutine_threadsafe(
+                self._restart(used, source=name), self._loop
+            ),
         )
 
     def _ignore_record(self, folder: NotesFolder) -> IgnoreRecord:

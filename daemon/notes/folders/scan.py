@@ -29,6 +29,7 @@ from daemon.notes.folders.note_paths import SyncKind, folded, is_synced, kind_at
 from daemon.notes.folders.notes_disk import NotesDisk
 from daemon.notes.folders.reconcile.states import FileNow, Scanned
 from daemon.notes.folders.settled_files import SettlingFiles
+from daemon.notes.folders.skip_rules import SkipRule
 from daemon.notes.folders.transfers import TransferPendingError, Transfers
 from daemon.notes.folders.unreadable_files import still_listed
 from daemon.notes.foreign_files import is_helper
@@ -88,7 +89,8 @@ class FolderScanner(SettlingFiles):
         """Whether a full scan would report a problem with one of these new paths."""
         classifier = self._disk.classifier(self.is_wanted)
         new = (path for path in paths if path not in self._baseline.paths)
-        return any(isinstance(classifier.of_path(e)[1], PathObstacle) for e in new)
+        verdicts = (classifier.of_path(each)[1] for each in new)
+        return any(isinstance(e, PathObstacle) or e is SkipRule.LINK for e in verdicts)
 
     def _is_moved_helper(self, path: str) -> bool:
         """Whether a helper file is an already synced one whose folder was renamed."""

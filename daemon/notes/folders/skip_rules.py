@@ -1,4 +1,4 @@
-"""The rules by which a path in a notes folder is left out without a report."""
+"""The rules by which a path in a notes folder is left out. Only links are reported."""
 
 from enum import Enum
 

@@ -33,7 +33,7 @@ def share(house, one, name, dice):
     house.model.share(one.name, folder, files)
     one.backup_knows_sharing = house.other(one).backup_knows_sharing = False
     body = {"path": str(one.vault / name), "to": house.spaces[folder]}
-    assert one.ask_until_done("/v1/spaces/share", body, _kill_time(dice)) == 200
+    assert one.ask_until_done("/v1/spaces/share", body, kill_time(dice)) == 200
     if is_new:
         _invite(house, one, house.spaces[folder], "--folder", partner.vault / folder)
         house.model.share(partner.name, folder, {})
@@ -49,7 +49,7 @@ def unshare(house, one, name, dice):
     one.turn_on()
     one.set_full(is_full=False)
     body = {"path": str(one.vault / name)}
-    status = one.ask_until_done("/v1/spaces/unshare", body, _kill_time(dice))
+    status = one.ask_until_done("/v1/spaces/unshare", body, kill_time(dice))
     if status != 409:  # it names a computer that has to be upgraded first
         marker = one.vault / name / MARKER
         wait_until(lambda: not marker.exists())
@@ -74,7 +74,7 @@ def remove_partner(house, one, space):
     house.repairs.append(partial(_invite, house, one, space))
 
 
-def _kill_time(dice):
+def kill_time(dice):
     return dice.random() ** 3 if dice and dice.random() < 0.3 else None
 
 
@@ -116,7 +116,7 @@ def move_vault(house, one):
 def _name_vault(house, one, former):
     one.make_usable()
     one.run("folder", "remove", former)
-    one.run("folder", "add", one.vault, "--source", "notes")
+    one.run("folder", "add", one.vault, "--source", "notes", "--deleted")
     back_up(house, one)
 
 

@@ -149,6 +149,7 @@ class Mirrored:
     intruder: tuple[int, Callable[[], object]] | None = None
     """After so many acts of the daemon somebody does something."""
     others: OtherSpaces | None = None
+    source: str = "notes"
 
     def __post_init__(self) -> None:
         self.folder.mkdir(exist_ok=True)
@@ -164,7 +165,7 @@ class Mirrored:
         self.ticks = None
         settings = NotesFolder(
             str(self.folder),
-            "notes",
+            self.source,
             f"{self.device.number:04}",
             has_new_thoughts=self.has_new_thoughts,
             is_joining=self.is_joining,
@@ -183,8 +184,13 @@ class Mirrored:
             lambda: self.device.monotonic_ms,
             lambda: self.replica.is_read_only,
             self.others,
+            self._rename_source,
         )
         self.cycle = FolderCycle(disk, graph, deps)
+
+    def _rename_source(self, source: str) -> None:
+        self.source = source
+        self.begin()
 
     def look(self, ms: int = EMPTIED_MS, *, walks: bool = True) -> bool:
         """Do what can be done now; return whether something is left to do."""

@@ -128,6 +128,7 @@ class DiskChanges:
             entry = self._baseline.entries[each.node]
             try:
                 self._disk.check_reachable(entry.path)
+                self._disk.check_closed(entry.path)
                 asides[self._disk.aside(entry.path)] = entry
             except BlockedFileError as error:
                 self._failed(error, each.node, then, entry.path)

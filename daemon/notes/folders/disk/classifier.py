@@ -174,16 +174,20 @@ class PathClassifier(msgspec.Struct, frozen=True):
         return rule_by_name(path) or PathObstacle(path, TOO_LONG)
 
     def _of_other(self, path: str, kind: EntryKind, *, is_hidden: bool) -> PathVerdict:
-        """Classify a symbolic link or special file. A link is reported only if it
+        """Classify a symbolic link or special file. A link is an obstacle only if it
         blocks editor files that the person opted in to.
         """
-        if kind is EntryKind.LINK and self.editor.covers(path):
+        is_editors = self.editor.covers(path)
+        if kind is EntryKind.LINK and (is_editors or not is_hidden):
             if self.rules.pattern_for(path, is_folder=True) is not None:
                 return SkipRule.IGNORED
-            return PathObstacle(path, LINKED_EDITOR)
+            if is_editors:
+                return PathObstacle(path, LINKED_EDITOR)
         if is_hidden:
             return self._hidden_rule(path)
-        return SkipRule.LINK if kind is EntryKind.LINK else SkipRule.SPECIAL
+        if kind is EntryKind.SPECIAL:
+            return SkipRule.SPECIAL
+        return rule_by_name(path) or SkipRule.LINK
 
     def _hidden_rule(self, path: str) -> SkipRule:
         if not is_within(path, EDITOR_FOLDER):

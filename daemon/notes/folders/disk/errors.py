@@ -17,7 +17,9 @@ READ_ONLY: Final = Message(
     "notes_folder.reader",
     "you cannot write in this space, so this version stays only in this folder",
 )
-HELD: Final = Message("note.locked", "another program has locked it")
+HELD: Final = Message(
+    "note.locked", "another program has it open; it syncs when that closes it"
+)
 ELSEWHERE: Final = Message(
     "attachment.elsewhere",
     "no device that is connected now has this file; it follows later",
@@ -61,6 +63,11 @@ UNOPENABLE: Final = Message(
 )
 LINKED: Final = Message(
     "note.symbolic_link", "a symbolic link is in its place, or in that of its folder"
+)
+NOT_FOLLOWED: Final = Message(
+    "note.link_not_followed",
+    "it is a symbolic link, and what it leads to does not sync. Move that here, add it"
+    " as a notes folder, or ignore the link",
 )
 LINKED_EDITOR: Final = Message(
     "editor_file.symbolic_link",

@@ -28,6 +28,8 @@ class WalkedPaths(msgspec.Struct):
     """The files and folders that a pattern covers."""
     hidden: list[str] = []
     """The files whose names begin with a dot."""
+    links: list[str] = []
+    """The symbolic links that are neither hidden nor ignored."""
 
 
 def files_below(
@@ -66,8 +68,10 @@ def files_below(
         for entry in entries:
             path, kind = start + entry.name, kind_of_entry(entry)
             verdict = classifier.of_entry(path, kind)
-            if verdict is SkipRule.IGNORED:
-                found.ignored.append(path)
+            if verdict is SkipRule.IGNORED or verdict is SkipRule.LINK:
+                (found.links if verdict is SkipRule.LINK else found.ignored).append(
+                    path
+                )
             elif verdict is not None:
                 note(verdict)
             if kind is EntryKind.FILE:

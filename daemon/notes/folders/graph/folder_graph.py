@@ -46,6 +46,7 @@ from crdt.store.migrations.agreed_files import convert_agreed_files
 from crdt.store.sources.departures import Departure, Destination
 from crdt.store.sources.ignored_files import write_ignore_record
 from crdt.store.sources.notes_folders import (
+    IGNORED,
     BaselineEntry,
     FileMark,
     NotesFolder,
@@ -77,6 +78,7 @@ from daemon.notes.folders.graph.file_contents import ReadNote, RenderedFile
 from daemon.notes.folders.graph.file_intake import FileIntake
 from daemon.notes.folders.graph.folder_source import FolderSource
 from daemon.notes.folders.graph.listed_folders import ListedFolders
+from daemon.notes.folders.graph.namesakes import Namesakes
 from daemon.notes.folders.graph.note_names import NewNames
 from daemon.notes.folders.graph.restored_baseline import RestoredBaseline
 from daemon.notes.folders.graph.restored_saves import RestoredSaves
@@ -122,6 +124,7 @@ class FolderGraph:
             in_owner, self._source, self._editor, settings, wall_ms
         )
         self.folders: Final = ListedFolders(in_owner, self._source, wall_ms)
+        self.namesakes: Final = Namesakes(in_owner, settings, wall_ms)
         self.restored_saves: Final = RestoredSaves(
             in_owner, self._source, lambda: self._settings, wall_ms
         )
@@ -143,8 +146,16 @@ class FolderGraph:
 
     def join(self, disk: NotesDisk) -> None:
         """On a folder's first sync, pair old copies and exports with their nodes."""
+        if self._settings.restores_missing:
+            # Like formerly ignored files, these are written again unless renamed.
+            missing = (each for each in self.load() if not disk.mark(each.path))
+            self.save([replace(each, file=IGNORED) for each in missing])
+            self.folders.write(set(), {})
+            self._update(restores_missing=False)
         if not self._settings.is_joining:
             return
+        if self._settings.is_founding:
+            self.namesakes.announce(is_read=False)
         restored = RestoredBaseline(self, disk, self._settings.inode)
         restored.drop_outdated()
         if not self._is_read_only():
@@ -152,6 +163,12 @@ class FolderGraph:
         self.pair_old_copies(disk, disk.scan(is_synced).keys() - restored.saved_later())
         restored.complete(self._source.folder, self._settings.last_change_ms)
         self._update(is_joining=False, inode=disk.check(), backup_ms=restored.backup_ms)
+
+    def end_founding(self) -> None:
+        """Record that no file is left to read, if the folder has founded its source."""
+        if self._settings.is_founding:
+            self.namesakes.announce(is_read=True)
+            self._update(is_founding=False)
 
     def pair_old_copies(
         self,

@@ -3,6 +3,7 @@
 import shutil
 from posixpath import basename, dirname
 
+from tests.support.daemons.daemons import wait_until
 from tests.support.household import transitions
 from tests.support.household.notes import (
     File,
@@ -202,6 +203,19 @@ def move_vault(house, one, dice):
     if not house.repairs:
         transitions.move_vault(house, one)
         replace_line(house, one, dice)
+
+
+@step(1)
+def delete_while_not_syncing(house, one, dice):
+    """A note that is deleted between "Stop syncing" and adding the vault comes back."""
+    house.rest()
+    path = house.pick_note(one, dice)
+    if path and not house.space_of(one, path) and not one.ignores(path):
+        one.run("folder", "remove", one.vault)
+        (one.vault / path).unlink()
+        one.run("folder", "add", one.vault, "--source", "notes")
+        wait_until((one.vault / path).exists)
+        house.is_at_rest = False
 
 
 def _last_at(house, one, file):

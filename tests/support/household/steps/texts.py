@@ -19,6 +19,7 @@ from tests.support.household.notes import (
 from tests.support.household.steps.weights import step
 
 _LATE_SECONDS = 310
+_ARRIVAL_SECONDS = 5
 
 
 def _edit_doses(house, one, dice, change):
@@ -41,6 +42,25 @@ def add_line(house, one, dice):
         return [*lines[:at], house.new_line(one, dice), *lines[at:]]
 
     _edit_doses(house, one, dice, add)
+
+
+@step(1)
+def write_to_open_file(house, one, dice):
+    """A program has a note open while a change arrives, and then adds a line."""
+    house.rest()
+    if (path := house.pick_note(one, dice)) is None:
+        return
+    with (one.vault / path).open("r+") as file:
+        with house.aiming(one):
+            replace_line(house, house.other(one), dice)
+        time.sleep(_ARRIVAL_SECONDS)
+        with house.editing(one):
+            line = house.new_line(one, dice)
+            text = with_doses(file.read(), lambda lines: [*lines, line])
+            file.seek(0)
+            file.write(text)
+            file.flush()
+            assert line in (one.vault / path).read_text(), "the file was replaced"
 
 
 @step(10)

@@ -115,7 +115,7 @@ def test_a_troubled_folder_costs_only_itself(
     exchange(*two)
     assert phone.read() == wanted
     assert left_out(laptop)
-    assert all(path.startswith("a/") for path in left_out(laptop))
+    assert all(f"{path}/".startswith("a/") for path in left_out(laptop))
     for path, text in wanted.items():
         assert path.startswith("a/") or (laptop.folder / path).read_text() == text
 
