@@ -8,6 +8,7 @@ import msgspec
 from crdt.ids import DeviceId
 from crdt.keys.identity import Identity, decode_identity, encode_identity
 from crdt.roster.rules import Members
+from crdt.store.sources.notes_folders import FileMark
 
 _STATE: Final = "device only: spaces"
 _SPONSOR: Final = "device only: sponsor"
@@ -38,6 +39,19 @@ class LocalSpace(msgspec.Struct, omit_defaults=True):
         return "LocalSpace(…)"
 
 
+class PendingMove(msgspec.Struct, omit_defaults=True):
+    """The remaining steps of a move between spaces, with paths in the vault."""
+
+    vault: str
+    """The vault's path on this device."""
+    files: dict[str, tuple[str, FileMark]]
+    """The new path of each file that is still to be moved, and its mark at first."""
+    links: dict[str, list[tuple[str, bool, str]]]
+    """By a note's new path: the target of each link that must change, whether that is
+    relative, and its new target.
+    """
+
+
 class LocalSpaces(msgspec.Struct, omit_defaults=True):
     """The local state of all shared spaces, kept in the personal store."""
 
@@ -51,6 +65,7 @@ class LocalSpaces(msgspec.Struct, omit_defaults=True):
     """
     relays: dict[DeviceId, str] = {}
     """The address with the access code of each relay that was added here."""
+    moves: list[PendingMove] = []
 
     def __repr__(self) -> str:
         return "LocalSpaces(…)"

@@ -29,6 +29,7 @@ from daemon.access.programs import NotGrantedError
 from daemon.core.faults import NotJsonError
 from daemon.core.home.space_commands import with_space
 from daemon.notes.imports.importing import UnclearSourceError
+from daemon.sync.store_and_forward.disk import FolderFault, FolderFaultError
 from fractality_client.messages import Message, message_of
 from fractality_client.shapes import CodedMessage
 
@@ -113,7 +114,9 @@ def problem_of(error: Exception) -> Problem:
             return problem(HTTPStatus.SERVICE_UNAVAILABLE, message_of(error))
         case DiskFullError():
             return problem(HTTPStatus.INSUFFICIENT_STORAGE, message_of(error))
-        case EmbeddingError():
+        case FolderFaultError(fault=FolderFault.FULL):
+            return problem(HTTPStatus.INSUFFICIENT_STORAGE, message_of(error))
+        case EmbeddingError() | FolderFaultError():
             return problem(HTTPStatus.SERVICE_UNAVAILABLE, message_of(error))
         case StoreError():
             return problem(HTTPStatus.SERVICE_UNAVAILABLE, message_of(error))
@@ -124,8 +127,8 @@ def problem_of(error: Exception) -> Problem:
         case _:
             detail = Message(
                 "daemon.internal_error",
-                "Fractality had an internal error. This request changed nothing. Its"
-                " log says where the error happened.",
+                "Fractality had an internal error. A part of this request may have been"
+                " carried out. The log says where the error happened.",
             )
             return problem(HTTPStatus.INTERNAL_SERVER_ERROR, detail)
 

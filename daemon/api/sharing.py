@@ -1,22 +1,29 @@
 """Routes that share and unshare a folder, and move files into or out of one."""
 
-import asyncio
 from functools import partial
+from http import HTTPStatus
 from typing import TYPE_CHECKING, Annotated, Final
 
 import msgspec
 from aiohttp import web
 
 from crdt.errors import NotFoundError
+from daemon.api.problems import ProblemError
 from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
 from daemon.spaces.open_space import RunningSpace, vault_around
 from daemon.spaces.spaces import UNKNOWN_SPACE
+from fractality_client.messages import Message
 
 if TYPE_CHECKING:
     from daemon.spaces.sharing import Crossing
 
 _SETTLE_SECONDS: Final = 10.0
+_STILL_SHARED: Final = Message(
+    "unshare.still_shared",
+    "The folder is still shared: members can read what you save there. It becomes"
+    " personal as soon as possible; the status says what is in the way.",
+)
 
 
 class ShareContent(Request, frozen=True):
@@ -72,7 +79,7 @@ class CrossingDocument(msgspec.Struct, frozen=True):
 @route("POST /v1/spaces/share", "Share a folder of a vault", {200: CrossingDocument})
 async def post_share(call: Call, body: ShareContent) -> web.Response:
     """Move a folder's notes to a shared space, on all of the person's devices."""
-    from daemon.spaces import sharing
+    from daemon.spaces import pending_moves, sharing
 
     coordinator = call.service.coordinator
     person = coordinator.person
@@ -81,12 +88,16 @@ async def post_share(call: Call, body: ShareContent) -> web.Response:
     space = person.opened(body.to) if body.to else sharing.space_at(person, folder)
     if space is None and (body.to or not body.dry_run):
         raise NotFoundError(UNKNOWN_SPACE)
-    plan = await sharing.plan_sharing(person, folder, space)
+    plan = await sharing.plan_sharing(
+        person, folder, space, with_embedded=body.with_embedded
+    )
     if space is not None and not body.dry_run:
+        if plan.copies:
+            async with coordinator.changing():
+                await pending_moves.carry_out(person, plan, ())
         await sharing.await_scans([person.personal, space])
         async with coordinator.changing():
             await sharing.share_folder(person, folder, space)
-        await asyncio.to_thread(plan.finish, with_embedded=body.with_embedded)
         await sharing.await_scans([space])
         is_pending = partial(sharing.is_unrecorded, person, folder, space)
         await coordinator.wait_settled(_SETTLE_SECONDS, is_pending)
@@ -111,6 +122,8 @@ async def post_unshare(call: Call, body: UnshareContent) -> web.Response:
         _SETTLE_SECONDS,
         lambda: any(e.space == space for e in person.pending_unshares()),
     )
+    if sharing.space_at(person, folder) is not None:
+        raise ProblemError(HTTPStatus.SERVICE_UNAVAILABLE, _STILL_SHARED)
     await sharing.await_scans([person.personal])
     is_personal = vault_around(person.personal, folder) is not None
     return json_response(UnsharedDocument(str(folder), space, is_personal))
@@ -123,22 +136,18 @@ async def post_unshare(call: Call, body: UnshareContent) -> web.Response:
 )
 async def post_file_move(call: Call, body: FileMoveContent) -> web.Response:
     """Move a vault's files on disk, also between spaces; embeds keep working."""
-    from daemon.spaces import sharing
+    from daemon.spaces import pending_moves, sharing
 
     coordinator = call.service.coordinator
     person = coordinator.person
     await person.spaces.all()
     paths = [await sharing.disk_path(person, each, "paths") for each in body.paths]
     to = await sharing.disk_path(person, body.to, "to")
-    plan = await sharing.plan_move(person, paths, to)
+    plan = await sharing.plan_move(person, paths, to, with_embedded=body.with_embedded)
     if not body.dry_run:
-        spaces = call.service.covered_spaces()
         # Conflicts follow the notes only once their embeds are rewritten.
         async with coordinator.changing():
-            await asyncio.to_thread(plan.vault.move, plan.moves)
-            await sharing.await_scans(spaces)
-            await asyncio.to_thread(plan.finish, with_embedded=body.with_embedded)
-            await sharing.await_scans(spaces)
+            await pending_moves.carry_out(person, plan, call.service.covered_spaces())
         await coordinator.wait_settled(_SETTLE_SECONDS)
     return _answer(plan, sharing.space_at(person, to))
 

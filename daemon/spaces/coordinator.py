@@ -72,6 +72,8 @@ class SpaceCoordinator(MeshListener):
         self._news = self._commits = 0
         self._seen: object = None
         self._reported: dict[str, list[Attention]] = {}
+        self._stayed: list[Attention] = []
+        """The files that an interrupted move has left behind."""
         self._left = frozenset[str]()
         """The spaces that notes have moved out of, whose changes may have to follow."""
 
@@ -158,7 +160,7 @@ class SpaceCoordinator(MeshListener):
         """Return warnings of stray folders and notes left in the personal space."""
         person = self.person
         found = await stray_folders(person, person.personal)
-        found += self._reported.get(PERSONAL, ())
+        found += (*self._reported.get(PERSONAL, ()), *self._stayed)
         if any(each.notes_folders.paths for each in person.spaces.opened):
             found += await self._folders.left_behind(person.personal)
         return found
@@ -211,6 +213,11 @@ class SpaceCoordinator(MeshListener):
         is_recovering = seed is not None and has_caught_up(person.personal)
         with suppress(StoreError):  # the personal space reports it
             person.read()
+        if person.state.moves:
+            from daemon.spaces.pending_moves import resume
+
+            waiting = reported[PERSONAL] = []
+            await _guarded(resume(person, waiting, self._stayed), waiting)
         known = {*person.records, *(each.space for each in person.spaces.opened)}
         for space in sorted(known):
             found = reported[space] = []

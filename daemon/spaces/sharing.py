@@ -61,13 +61,8 @@ class Crossing(msgspec.Struct, frozen=True):
     """The shared folder that gets them; None for the personal space."""
     embedded: Sequence[str]
     """The files that the moved notes embed from outside the target folder."""
-
-    def finish(self, *, with_embedded: bool) -> None:
-        """Keep the embeds of the notes working after their move to the other space."""
-        copied = self.embedded if with_embedded else ()
-        copies = self.vault.copy_into(self.folder, copied) if self.folder else {}
-        if copies or any(path != to for path, to in self.moves.items()):
-            self.vault.relink(self.moves, copies)
+    copies: Mapping[str, str]
+    """The attachments that are copied into `folder`, with their paths there."""
 
 
 def space_at(person: PersonSpaces, path: Path) -> RunningSpace | None:
@@ -89,7 +84,11 @@ async def disk_path(person: PersonSpaces, text: str, field: str) -> Path:
 
 
 async def plan_sharing(
-    person: PersonSpaces, folder: Path, space: RunningSpace | None
+    person: PersonSpaces,
+    folder: Path,
+    space: RunningSpace | None,
+    *,
+    with_embedded: bool,
 ) -> Crossing:
     """Return the files that sharing a folder would add to `space`, or to a new space.
     May be refused.
@@ -107,7 +106,9 @@ async def plan_sharing(
         check_apart(folder, space.space if space else "new", foreign)
         vault = VaultFiles(root, [folder])
         files = vault.below(path := vault.path_of(folder))
-        return Crossing(vault, {e: e for e in files}, path, vault.embedded(files, path))
+        embedded = vault.embedded(files, path)
+        copies = vault.places_in(path, embedded if with_embedded else ())
+        return Crossing(vault, {e: e for e in files}, path, embedded, copies)
 
     return await asyncio.to_thread(plan)
 
@@ -217,8 +218,14 @@ def is_unrecorded(person: PersonSpaces, folder: Path, space: RunningSpace) -> bo
     return not sources <= recorded
 
 
-async def plan_move(person: PersonSpaces, paths: Sequence[Path], to: Path) -> Crossing:
-    """Plan a move of files into the folder `to`. Raises a `RefusedError`."""
+async def plan_move(
+    person: PersonSpaces, paths: Sequence[Path], to: Path, *, with_embedded: bool
+) -> Crossing:
+    """Plan a move of files into the folder `to`. Raises a `RefusedError`.
+
+    Notes that leave a shared folder take the attachments there that only they use; to
+    another shared folder, only `with_embedded`.
+    """
     root = _vault(person, paths[0], "paths")
     if any(_vault(person, each, "paths") != root for each in (*paths, to / "any")):
         raise _outside("to")
@@ -250,9 +257,13 @@ async def plan_move(person: PersonSpaces, paths: Sequence[Path], to: Path) -> Cr
                 raise ConflictError(message)
         shared = marked_around(to)
         folder = vault.path_of(shared) if shared else None
-        return Crossing(
-            vault, moves, folder, vault.embedded(moves, folder) if folder else ()
-        )
+        embedded = vault.embedded(moves, folder) if folder else []
+        copied = vault.places_in(folder or "", embedded if with_embedded else ())
+        for left in {marked_around(each.parent) for each in paths} - {shared}:
+            taken = vault.used_only_by(moves, vault.path_of(left)) if left else []
+            places = copied if folder else vault.places_in(vault.path_of(to), taken)
+            moves |= {each: places.pop(each) for each in taken if each in places}
+        return Crossing(vault, moves, folder, embedded, copied)
 
     return await asyncio.to_thread(plan)
 

@@ -38,12 +38,13 @@ from daemon.notes.folders.notes_disk import disk_at
 from daemon.notes.folders.other_spaces import remove_marker
 from daemon.notes.folders.report import NotesFolderReport
 from daemon.spaces.moved_conflicts import carry_unshared
-from daemon.spaces.open_space import RunningSpace, vault_around
+from daemon.spaces.open_space import RunningSpace, vault_around, wait_while
 from daemon.spaces.person import PersonSpaces
 from daemon.sync.store_and_forward.careful_renames import rename_if_free
 from fractality_client.messages import Message
 
 _ID_BYTES: Final = 8
+_REST_SECONDS: Final = 4.0
 _NOT_SHARED: Final = Message(
     "unshare.not_shared", "must be the folder of a shared space, or a copy of one"
 )
@@ -109,7 +110,7 @@ async def _make_personal(
     for folder in space.notes_folders.reports() if space else ():
         is_inside = Path(vault.path) in Path(folder.path).parents
         if space and is_inside and folder.source == record.source:
-            if not folder.is_idle and folder.cause is None:
+            if not await _comes_to_rest(space, folder):
                 return False  # it may hold edits that nobody else has
             is_there = not folder.is_missing and not folder.is_restored
             if is_there and await asyncio.to_thread(_is_free, path):
@@ -127,6 +128,19 @@ async def _make_personal(
     if not is_shared and _folder_at(person, path)[0] is None:
         await asyncio.to_thread(remove_marker, path, record.space)
     return True
+
+
+async def _comes_to_rest(space: RunningSpace, folder: NotesFolderReport) -> bool:
+    """Wait briefly for a folder's pending changes; return False if it is still getting
+    through its notes. A file that never stops changing must not keep it shared.
+    """
+
+    def now() -> NotesFolderReport:
+        reports = space.notes_folders.reports()
+        return next((each for each in reports if each.path == folder.path), folder)
+
+    await wait_while(lambda: not now().is_idle and now().cause is None, _REST_SECONDS)
+    return now().is_idle or now().notes == folder.notes
 
 
 def _folder_at(

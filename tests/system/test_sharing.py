@@ -174,8 +174,9 @@ def test_files_cross_by_mv_and_by_command(house):
     found = files_of(desk)
     assert (found, attention(ada)) == (files_of(ada), [])
     assert found["family/Recipes/Pie.md"] == "![](../attachments/pie.png)\n"
-    assert found["Roof.md"] == "![](family/attachments/roof.png)\n"
-    assert personal_items(desk) == {"Roof.md", "pie.png", "roof.png"}
+    assert found["Roof.md"] == "![](attachments/roof.png)\n"
+    taken = "attachments/roof.png"
+    assert personal_items(desk) == {"Roof.md", "pie.png", "roof.png", taken}
 
 
 def test_erasing_names_the_other_space(house):

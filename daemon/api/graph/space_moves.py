@@ -9,6 +9,7 @@ Rules of this file:
 2. The copy is durable before the original goes to the trash, and an original that was
    changed meanwhile stays.
 3. The copy gets keys that the target has never used, not even in its trash.
+4. A shared space does not keep the attachments that only the note used.
 """
 
 import os
@@ -22,7 +23,13 @@ from typing import TYPE_CHECKING, Final
 import msgspec
 from aiohttp import web
 
-from crdt.errors import ConflictError, InvalidError, NotFoundError, RefusedError
+from crdt.errors import (
+    ConflictError,
+    InvalidError,
+    NotFoundError,
+    RefusedError,
+    StoreError,
+)
 from crdt.graph.commands import (
     DeleteNode,
     Executable,
@@ -57,7 +64,7 @@ from daemon.api.shapes import Request
 from daemon.attachments.described import FILE_FIELD, described_file, file_metadata
 from daemon.formats.markdown.attachments import ATTACHED
 from daemon.spaces.moved_conflicts import NodeWithText, adoption
-from fractality_client.messages import Message
+from fractality_client.messages import Message, message_of
 from fractality_client.new_keys import END_BYTES, is_made_key, key_stem, new_thought_key
 
 if TYPE_CHECKING:
@@ -152,7 +159,18 @@ async def move_to_space(call: Call, body: MoveTarget) -> web.Response:
             await target.wikilinks.link_new(new, text, request, placeholders=False)
     to = "" if source.is_shared else body.to
     successor = NoteRef.of(body.to if target.is_shared else PERSONAL, copy)
-    await source.owner.run(lambda e: _trash(e, found, to, successor, source.wall_ms()))
+    try:
+        await source.owner.run(
+            lambda e: _trash(e, found, to, successor, source.wall_ms())
+        )
+    except StoreError as error:
+        message = Message(
+            "move.original_kept",
+            "The note was copied, but the original could not be deleted, so both spaces"
+            " have it now. {reason}",
+            reason=message_of(error),
+        )
+        raise ConflictError(message) from error
     if vault and before and after and before.part.vault == after.part.vault:
         from daemon.notes.link_tracking.vault_moves import MovedFile  # slow to load
 
@@ -363,6 +381,17 @@ def _write(
     return keys
 
 
+def _own_files(replica: Replica, copied: _Map) -> list[NodeKey]:
+    """Return the attachments of some notes that no other note links to."""
+    notes = {each.node.key for each in copied.with_copies}
+    files = {each.key for note in copied.with_copies for each in note.files}
+    return [
+        key
+        for key in sorted(files)
+        if all(source in notes for _, source in replica.index.sources(key))
+    ]
+
+
 def _trash(
     replica: Replica, copied: _Map, space: str, successor: NoteRef, now_ms: int
 ) -> None:
@@ -378,6 +407,8 @@ def _trash(
         *(TrashMoved(copy.node.key, space) for _, copy in copied.copies),
         TrashMoved(key, space, with_topics=True),
     ]
+    if replica.is_shared:
+        commands += (TrashMoved(each, space) for each in _own_files(replica, copied))
     version = version_of(replica, key)
 
     def depart(store: Connection, _: object) -> None:

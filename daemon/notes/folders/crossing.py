@@ -5,16 +5,21 @@ Rules of this file:
 1. An ignored file is neither listed nor copied.
 2. An embedded attachment is copied, as other notes may use it. An embedded note is only
    reported: a copy would diverge.
+3. A move is planned whole, so that each of its steps can be repeated after a crash.
 """
 
 import posixpath
 from collections.abc import Collection, Iterable, Mapping
 from itertools import filterfalse
 from pathlib import Path
+from posixpath import basename
 from typing import Final
+from urllib.parse import unquote
 
 from crdt.ids import NodeKey
+from crdt.merging.canvas_merge import is_canvas
 from crdt.store.sources.notes_folders import UNMARKED, FileMark, content_digest
+from crdt.store.space_state import PendingMove
 from daemon.formats.markdown import link_paths
 from daemon.formats.markdown.links import (
     MarkdownLink,
@@ -30,7 +35,7 @@ from daemon.formats.markdown.notes import (
     is_note,
 )
 from daemon.notes.folders.folder_checks import existing_files
-from daemon.notes.folders.note_paths import is_synced, marked_path
+from daemon.notes.folders.note_paths import folded, is_synced, marked_path
 from daemon.notes.folders.notes_disk import NotesDisk, disk_at
 
 _COPIES: Final = "attachments"
@@ -100,7 +105,7 @@ class VaultFiles:
 
     def target(self, link: MarkdownLink, note: str) -> str | None:
         """Resolve a link to a path; after `mv`, only its file name may match."""
-        name = MarkdownLink(posixpath.basename(link.target), is_relative=False)
+        name = MarkdownLink(basename(link.target), is_relative=False)
         return self._index.resolve(link, note) or self._index.resolve(name, note)
 
     def embedded(self, files: Collection[str], folder: str) -> list[str]:
@@ -112,40 +117,59 @@ class VaultFiles:
         outside = filter(None, found - {*files})
         return sorted(each for each in outside if not each.startswith(f"{folder}/"))
 
-    def copy_into(self, folder: str, paths: Iterable[str]) -> dict[str, str]:
-        """Copy attachments into a folder unless it has them; return their new paths."""
-        copies: dict[str, str] = {}
+    def used_only_by(self, notes: Collection[str], folder: str) -> list[str]:
+        """Return the attachments in `folder` that `notes` use, and no other file."""
+        used = {each for note in filter(is_note, notes) for each in self._targets(note)}
+        found = {*filterfalse(is_note, used.intersection(self.below(folder)))} - {
+            *notes
+        }
+        for other in self.paths - {*notes} if found else ():
+            if is_note(other) or is_canvas(other):
+                content = self._disk.contents([other], MAX_NOTE_BYTES).get(other, b"")
+                text = folded(unquote(content.decode(errors="replace")))
+                # A name counts also in a canvas, in HTML and in a property.
+                if named := {e for e in found if folded(basename(e)) in text}:
+                    targets = self._targets(other) if is_note(other) else set()
+                    namesakes = {*map(basename, targets - named)}
+                    found -= named & targets
+                    found -= {e for e in named if basename(e) not in namesakes}
+        return sorted(found)
+
+    def places_in(self, folder: str, paths: Iterable[str]) -> dict[str, str]:
+        """Return a path in a folder for each attachment: free, or with equal bytes."""
+        places: dict[str, str] = {}
         for path in filterfalse(is_note, paths):
-            mark = self._disk.mark(path) or UNMARKED
-            digest = self._disk.sha256(path, mark)
-            to = f"{folder}/{_COPIES}/{posixpath.basename(path)}"
-            while (held := self._disk.mark(to)) and self._disk.sha256(
-                to, held
-            ) != digest:
+            digest = self._disk.sha256(path, self._disk.mark(path) or UNMARKED)
+            to = posixpath.join(folder, _COPIES, basename(path))
+            while to in places.values() or (
+                (held := self._disk.mark(to)) and self._disk.sha256(to, held) != digest
+            ):
                 to = marked_path(to, NodeKey(digest.hex()))
-            if held is None:
-                self._write(to, self._disk.chunks(path, mark), None)
-            copies[path] = to
-        return copies
+            places[path] = to
+        return places
 
-    def move(self, moves: Mapping[str, str]) -> None:
-        """Move files to new, unused paths."""
-        for path, to in moves.items():
-            self._disk.move(path, to, self._disk.mark(path) or UNMARKED)
+    def copy(self, copies: Mapping[str, str]) -> None:
+        """Copy files to their new paths, unless they are there already."""
+        for path, to in copies.items():
+            if not self._disk.has(to):
+                chunks = self._disk.chunks(path, self._disk.mark(path) or UNMARKED)
+                _write(self._disk, to, chunks, None)
 
-    def relink(self, moves: Mapping[str, str], copies: Mapping[str, str]) -> None:
-        """Keep the embeds of notes working, in the vault and for the members.
+    def steps(self, moves: Mapping[str, str], copies: Mapping[str, str]) -> PendingMove:
+        """Return how to move files so that their embeds work, also for the members.
 
-        `moves` has the former and the present path of each file, which may be equal.
+        `moves` has the present and the new path of each file, which may be equal.
         """
         new = {**copies, **moves}
         after = index_of((self.paths - moves.keys()) | {*new.values()})
+        links: dict[str, list[tuple[str, bool, str]]] = {}
         for before, note in moves.items():
-            text, places = links_in(self._disk, note) if is_note(note) else ("", [])
-            changes = []
-            for place in (each for each in places if is_embed(text, each)):
+            text, places = links_in(self._disk, before) if is_note(note) else ("", [])
+            for place in places:
                 link, former = place.link, self.target(place.link, before)
-                if former is None:
+                if former is None or not (
+                    is_embed(text, place) or (former in new and not is_note(former))
+                ):
                     continue
                 target = new.get(former, former)
                 # A vault-relative path does not resolve for the shared folder's
@@ -161,19 +185,66 @@ class VaultFiles:
                     way = link_paths.relative(
                         path, note, is_dotted=not link.is_relative
                     )
-                    changes.append(link_paths.retargeted(text, place, way))
-            if (changed := replaced(text, filter(None, changes))) != text:
-                old, content = (
-                    e.encode(errors="surrogateescape") for e in (text, changed)
-                )
-                self._write(note, [content], content_digest(old))
+                    links.setdefault(note, []).append(
+                        (link.target, link.is_relative, way)
+                    )
+        files = {
+            path: (to, self._disk.mark(path) or UNMARKED)
+            for path, to in moves.items()
+            if path != to
+        }
+        return PendingMove(str(self._root), files, links)
 
-    def _write(self, path: str, chunks: Iterable[bytes], old: bytes | None) -> None:
-        temporary = self._disk.prepare(path, chunks)
-        try:
-            self._disk.place(temporary, path, old)
-        finally:
-            self._disk.discard(temporary)
+    def _targets(self, note: str) -> set[str]:
+        places = links_in(self._disk, note)[1]
+        return {*filter(None, (self.target(each.link, note) for each in places))}
+
+
+def move_files(move: PendingMove, *, is_resumed: bool) -> None:
+    """Move the files of a `move`, and take each off it. This blocks.
+
+    If it `is_resumed`, a file that has changed stays: it may be another, private one.
+    """
+    disk = disk_at(Path(move.vault))
+    disk.check()
+    for path, (to, first) in [*move.files.items()]:
+        mark = disk.mark(path)
+        if mark is not None:
+            if is_resumed and not first.is_renamed(mark):
+                continue
+            if (copy := disk.mark(to)) and not is_note(to):
+                disk.remove(path, disk.sha256(to, copy))
+            else:
+                disk.move(path, to, mark)
+        del move.files[path]
+
+
+def relink(move: PendingMove) -> None:
+    """Rewrite the links of a `move`, and take each note off it. This blocks."""
+    disk = disk_at(Path(move.vault))
+    disk.check()
+    for note, links in [*move.links.items()]:
+        ways = {(target, is_relative): way for target, is_relative, way in links}
+        text, places = links_in(disk, note)
+        changes = (
+            link_paths.retargeted(text, each, way)
+            for each in places
+            if (way := ways.get((each.link.target, each.link.is_relative)))
+        )
+        if (changed := replaced(text, filter(None, changes))) != text:
+            old, content = (e.encode(errors="surrogateescape") for e in (text, changed))
+            _write(disk, note, [content], content_digest(old))
+        del move.links[note]
+
+
+def _write(
+    disk: NotesDisk, path: str, chunks: Iterable[bytes], old: bytes | None
+) -> None:
+    temporary = disk.prepare(path, chunks)
+    try:
+        disk.place(temporary, path, old)
+    finally:
+        disk.discard(temporary)
 
 
 class MissingEmbeds:

@@ -1,7 +1,9 @@
 """Steps that change who may read which files."""
 
 import shutil
+from posixpath import basename
 
+from tests.support.daemons.daemons import wait_until
 from tests.support.daemons.households import wait_listed
 from tests.support.household import transitions
 from tests.support.household.notes import folder_of, text_of
@@ -50,6 +52,26 @@ def unshare(house, one, dice):
     folders = [each for each in house.top_folders(one) if house.space_of(one, each)]
     if folders and not one.is_revoked:
         transitions.unshare(house, one, dice.choice(folders), dice)
+
+
+@step(1)
+def move_by_request(house, one, dice):
+    """Fractality moves a note to another space, and may be killed meanwhile."""
+    house.rest()
+    files = one.files()
+    if (path := house.pick_note(one, dice, files)) is None or one.left_out:
+        return
+    folder = house.pick_folder(one, dice, other_than=path)
+    body = {"paths": [str(one.vault / path)], "to": str(one.vault / folder)}
+    plan = one.ask("POST", "/v1/spaces/move", body | {"dry_run": True})
+    if plan.status == 200 and plan.document["files"] == [path]:
+        moved = f"{folder}/{basename(path)}"
+        after = {moved if at == path else at: text for at, text in files.items()}
+        house.model.hear(one.name, files, after)
+        one.loaded.pop(path, None)
+        one.ask_until_done("/v1/spaces/move", body, transitions.kill_time(dice))
+        wait_until((one.vault / moved).exists)
+        house.is_at_rest = False
 
 
 @step(1)
