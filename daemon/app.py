@@ -47,6 +47,7 @@ from daemon.embeddings.model_offer import offer_model
 from daemon.system.browser import show_failure
 from daemon.system.first_run.damaged_home import (
     DamagedHome,
+    check_found_damage,
     damaged_home,
     has_lost_store,
 )
@@ -156,6 +157,7 @@ def _serve_unless_damaged(
     try:
         if not has_store(home):  # opening would make an empty one
             raise missing_store()
+        check_found_damage(home, key.key)
         upgrade_home(home, key.key, _announce_upgrade)
         while begin is not None:
             begin = run_measured(_serve(home, key, begin))

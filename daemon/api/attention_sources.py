@@ -112,7 +112,7 @@ async def stored_attention(service: ScopedService) -> AsyncIterator[Attention]:
             "attention.backup_same_disk.fix",
             "Choose a folder on another disk: fractality backup --schedule FOLDER",
         )
-        yield Attention("notice", "backup", "", cause, fix)
+        yield Attention("notice", "backup", backups.folder or "", cause, fix)
     elif not service.is_shared:
         try:
             backup_age(service.home)

@@ -2,14 +2,13 @@
 
 from playwright.sync_api import FilePayload, expect
 
-from daemon.core.home.home import automatic_folder
+from daemon.core.home.home import PHRASE_NAME, automatic_folder
 from tests.page.test_files import attach, is_drawn, picture
 from tests.page.test_first_run import first_page
 from tests.support.daemons.backups import back_up_on_day
 from tests.support.daemons.browser import (
     barriers,
     keep_picture,
-    open_settings,
     open_view,
 )
 from tests.support.daemons.daemons import wait_until
@@ -18,6 +17,12 @@ from tests.support.daemons.first_runs import beginning
 
 def words_of(daemon):
     return daemon.api.request("POST", "/v1/recovery-phrase/show").document["words"]
+
+
+def confirm_phrase(daemon):
+    shown = daemon.api.request("POST", "/v1/recovery-phrase/show").document
+    answers = [shown["words"][number - 1] for number in shown["asked"]]
+    daemon.api.request("POST", "/v1/recovery-phrase/confirm", {"answers": answers})
 
 
 def test_everything_comes_back_in_the_browser(browser, tmp_path):
@@ -56,6 +61,9 @@ def test_everything_comes_back_in_the_browser(browser, tmp_path):
         assert is_drawn(page.get_by_role("img", name="sea.png").first)
         assert words_of(daemon) == phrase
         assert not daemon.api.get("/v1/status")["paused"]
-        open_settings(page, "Backup")
+        confirm_phrase(daemon)
+        assert not (home / PHRASE_NAME).exists()
+        page.reload()
+        page.get_by_role("link", name="Back up to another disk").click()
         expect(page.get_by_text(str(automatic_folder(home)))).to_be_visible()
         keep_picture(page, "backup-settings")

@@ -8,11 +8,14 @@ import pytest
 from crdt.errors import WrongKeyError
 from crdt.keys.phrase import parse_phrase
 from crdt.replica.backup import open_backup
+from crdt.store.database import Database
+from crdt.store.store_files import PAGE_BYTES
 from daemon.core.home.home import automatic_folder
-from daemon.core.home.setup import new_device
+from daemon.core.home.setup import new_device, open_key
 from daemon.core.home.space_folders import space_folders
 from daemon.system.first_run.restoring import check_backup
 from fractality_client import platform
+from tests.support.daemons import later
 from tests.support.daemons.backups import back_up_on_day, latest_backups
 from tests.support.daemons.daemons import (
     PROGRAM,
@@ -21,6 +24,7 @@ from tests.support.daemons.daemons import (
     serving,
     wait_until,
 )
+from tests.support.daemons.desktops import desktop_in
 from tests.support.daemons.device_groups import QUIET
 
 
@@ -98,6 +102,51 @@ def test_one_command_replaces_a_damaged_database(tmp_path):
         wait_until(lambda: "Later" in str(daemon.api.get("/v1/nodes")))
         assert [daemon.api.request("GET", e).content for e in files] == [b"a mill"] * 2
         assert (home / "damaged/1/store.db").read_bytes() == b"damaged"
+
+
+def test_the_menu_offers_the_backup_once_a_backup_has_found_damage(tmp_path):
+    """A start does not read every page."""
+    with desktop_in(tmp_path) as desktop:
+        home, words = desktop.home, make_home(desktop.home).words
+        with serving(home, *QUIET) as daemon:
+            daemon.api.put_node("roof", "Close the roof")
+            back_up_on_day(daemon, 1)
+            daemon.stop()
+            with Database(home, open_key(home, None).key) as database:
+                query = "SELECT rootpage FROM sqlite_schema WHERE name = 'stream_day'"
+                offset = (database.writer.execute(query).get - 1) * PAGE_BYTES
+            with (home / "store.db").open("r+b") as file:
+                file.seek(offset)
+                file.write(bytes(100))
+            daemon.variables = {**daemon.variables, later.DAYS: "2"}
+            daemon.start(*QUIET)
+            wait_until(lambda: "open it again" in str(daemon.api.get("/v1/attention")))
+
+        assert desktop.click().returncode == 0
+        browser = desktop.browser()
+        assert browser.get("/v1/setup")["damage"]["needs_words"]
+        browser.request("POST", "/v1/setup/restore", {"words": words})
+
+        assert browser.get("/v1/nodes/roof")["label"] == "Close the roof"
+
+
+@pytest.mark.parametrize("is_unticked", [False, True])
+def test_the_usual_home_starts_at_login_unless_unticked(tmp_path, is_unticked):
+    """Nothing is written before the person sets up a device."""
+    with desktop_in(tmp_path) as desktop:
+        desktop.home = tmp_path / ".local/state/fractality"
+        del desktop.variables["FRACTALITY_HOME"]
+        assert desktop.click().returncode == 0
+        browser = desktop.browser()
+        assert browser.get("/v1/autostart")["enabled"]
+        assert not desktop.autostart.exists()
+        if is_unticked:
+            browser.request("PUT", "/v1/autostart", {"enabled": False})
+
+        browser.request("POST", "/v1/setup/start", {"key_source": "key-file"})
+
+        assert browser.get("/v1/autostart")["enabled"] != is_unticked
+        assert desktop.autostart.exists() != is_unticked
 
 
 def test_an_erasure_replaces_the_automatic_backups(tmp_path):

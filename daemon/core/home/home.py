@@ -24,6 +24,7 @@ backed-up              its time is that of the last complete backup
 automatic-backups      daily backups, unless they are beside the home
 last-automatic-backup  names the device of the automatic backups
 phrase.sealed          a copy of the recovery phrase, until the person confirms it
+damage-found           a backup found the store damaged; the next start checks it
 damaged/N              a damaged store that a backup has replaced
 resume-due             the next start resumes what that restore has paused
 unfinished             the store of a new device that is being made
@@ -70,6 +71,7 @@ AUTOMATIC_NAME: Final = "automatic-backups"
 LAST_AUTOMATIC_NAME: Final = "last-automatic-backup"
 PHRASE_NAME: Final = "phrase.sealed"
 DAMAGED_NAME: Final = "damaged"
+DAMAGE_FOUND_NAME: Final = "damage-found"
 RESUME_NAME: Final = "resume-due"
 IGNORE_NAME: Final = ".gitignore"
 _TOKEN_BYTES: Final = 32

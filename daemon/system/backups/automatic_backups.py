@@ -17,7 +17,7 @@ from typing import Final
 
 import msgspec
 
-from crdt.errors import StoreError
+from crdt.errors import DamagedError, StoreError
 from crdt.ids import format_id
 from crdt.store.erasures import read_progress
 from crdt.store.key_sources import RECORD_NAME
@@ -25,6 +25,7 @@ from crdt.store.private_files import write_private
 from crdt.store.store_files import DATABASE_NAME
 from crdt.store.unconfirmed_phrase import read_unconfirmed_phrase
 from daemon.core.home.home import (
+    DAMAGE_FOUND_NAME,
     FILES_NAME,
     LAST_AUTOMATIC_NAME,
     automatic_folder,
@@ -34,6 +35,7 @@ from daemon.core.home.home import (
 from daemon.core.home.phrase_copy import delete_phrase_copy, write_phrase_copy
 from daemon.system.backups.backup_writer import BackupSource, BackupWriter, MadeBackup
 from daemon.system.backups.backups import ScheduledBackups, forget_deleted
+from fractality_client.messages import Message
 
 _KEPT: Final = 2
 _FREE_BYTES: Final = 1024**3
@@ -41,6 +43,10 @@ _FREE_BYTES: Final = 1024**3
 _FIRST_SECONDS: Final = 300
 """The age of a home at its first backup."""
 _START_SECONDS: Final = 5
+_DAMAGE_FOUND: Final = Message(
+    "backup.damage_found",
+    "the database is damaged. To restore its backup, quit Fractality and open it again",
+)
 
 
 class BackedUpDevice(msgspec.Struct, frozen=True):
@@ -108,6 +114,15 @@ class AutomaticBackups(ScheduledBackups):
                 lambda each: copy_phrase(each.read_store(read_unconfirmed_phrase))
             )
             await super()._step(datetime.fromtimestamp(self._wall_ms() / 1000, UTC))
+
+    async def _back_up(self, now: datetime, held: Iterable[date]) -> None:
+        try:
+            await super()._back_up(now, held)
+        except DamagedError:
+            if not self.has_backup:
+                raise
+            await asyncio.to_thread(write_private, self._home / DAMAGE_FOUND_NAME, b"")
+            raise DamagedError(_DAMAGE_FOUND) from None
 
     async def _is_due(self, now: datetime, held: Collection[date]) -> bool:
         sources = await self._writer.sources()

@@ -28,6 +28,7 @@ from crdt.store.store_files import (
 )
 from daemon.attachments.file_store import disk_errors
 from daemon.core.home.home import (
+    DAMAGE_FOUND_NAME,
     DAMAGED_NAME,
     FILES_NAME,
     LAST_AUTOMATIC_NAME,
@@ -118,6 +119,7 @@ class DamagedHome(msgspec.Struct, frozen=True):
             path.rename(folder / path.name.replace(old, new))
         noted = msgspec.json.encode(BackedUpDevice(device, self.device.name))
         write_private(self.home / LAST_AUTOMATIC_NAME, noted)
+        os.utime(self.home / LAST_AUTOMATIC_NAME, (self.backups[0].time_ms / 1000,) * 2)
 
 
 def damaged_home(home: Path, key: StoreKey) -> DamagedHome | None:
@@ -135,6 +137,17 @@ def damaged_home(home: Path, key: StoreKey) -> DamagedHome | None:
 def has_lost_store(home: Path) -> bool:
     """Whether a home that had automatic backups has no store any more."""
     return not has_store(home) and (home / LAST_AUTOMATIC_NAME).exists()
+
+
+def check_found_damage(home: Path, key: bytes) -> None:
+    """Raise `DamagedError` if a backup has found damage that a start would miss.
+
+    It does so once, so that a person can still open the rest, to rescue later notes.
+    """
+    if (found := home / DAMAGE_FOUND_NAME).exists():
+        found.unlink()
+        if not _is_intact(home, key):
+            raise DamagedError(DAMAGED)
 
 
 def examined_home(home: Path, ask_passphrase: AskPassphrase) -> DamagedHome:

@@ -11,6 +11,11 @@ import { spaceName } from "../shell/space_names.ts";
 import { hasUnsaved } from "../shell/unsaved.ts";
 import { texts } from "../texts/texts.ts";
 
+/** Whether the person has yet to choose a backup folder. */
+function asksForBackup({ kind, space, subject }: AttentionDocument): boolean {
+  return kind === "backup" && space === null && subject === "";
+}
+
 export function StatusLine() {
   const status = useSyncStatus(null).value;
   const attention = useAttention() ?? [];
@@ -30,6 +35,9 @@ export function StatusLine() {
         >
           <span>{texts.sidebar.phrase}</span>
         </button>
+      )}
+      {canAdminister && !has("recovery_phrase") && attention.some(asksForBackup) && (
+        <Reminder text={texts.sidebar.backup} to={["settings", "backup"]} />
       )}
       {conflicts.length > 0 && (
         <Reminder

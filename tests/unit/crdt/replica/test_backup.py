@@ -2,6 +2,7 @@
 
 import hashlib
 import hmac
+import threading
 from collections.abc import Iterator
 from functools import cache
 from pathlib import Path
@@ -23,6 +24,7 @@ from crdt.graph.commands import MergeNode, Pulse, PutBody, PutNode
 from crdt.graph.scope import NodeScope
 from crdt.keys.crypto import derive, person_keys
 from crdt.keys.identity import new_identity
+from crdt.replica import backup as backup_module
 from crdt.replica.backup import TRAILER_BYTES, open_backup, read_record
 from crdt.replica.restore import create_store_from_backup
 from crdt.roster.authoring import remove
@@ -79,6 +81,29 @@ def restored(file: Path, home: Path, number: int = HEIR) -> Device:
     with open_backup(file, key) as backup:
         create_store_from_backup(backup, home, STORE_KEY, identity(number))
     return Device(home, number)
+
+
+def test_writes_go_on_while_a_backup_is_made(folder, monkeypatch):
+    """The check of the copy waits for a write, which is not in it."""
+    device, has_written = Device(folder / "home"), threading.Event()
+    check = backup_module.integrity_faults
+
+    def check_late(*arguments):
+        assert has_written.wait(60)
+        return check(*arguments)
+
+    monkeypatch.setattr(backup_module, "integrity_faults", check_late)
+    with device.running() as replica:
+        replica.apply([PutNode(f"n{n}", "Mill") for n in range(3000)], device.now_ms)
+        before, key = content(device), device.identity.backup_key()
+        written = replica.start_backup(folder / "backup", device.now_ms, key)
+        replica.apply([PutNode("late", "Late")], device.now_ms)
+        has_written.set()
+        written.result()
+
+    heir = restored(folder / "backup", folder / "heir")
+    with heir.running():
+        assert content(heir) == before
 
 
 @pytest.mark.parametrize("page_bytes", [1024, 4096])
