@@ -115,7 +115,7 @@ def test_a_damaged_store_is_shown_in_the_browser(desktop, is_locked):
     if is_locked:
         assert unlock(desktop.browser()) == 204
     assert wait_until(lambda: "could not start" in desktop.page(), 60)
-    assert "Restore a backup with" in desktop.page()
+    assert "fractality restore FILE" in desktop.page()
 
 
 def test_a_daemon_in_a_terminal_is_used_and_quit(desktop):
