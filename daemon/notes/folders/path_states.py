@@ -17,7 +17,7 @@ from crdt.store.sources.notes_folders import NotesFolder
 from daemon.formats.ignore_rules import IgnoreFileError
 from daemon.notes.folders.cycle import FolderCycle
 from daemon.notes.folders.disk.classifier import PathClassifier, PathObstacle
-from daemon.notes.folders.disk.errors import LINKED_EDITOR, MISSING_DISK
+from daemon.notes.folders.disk.errors import LINKED_EDITOR, MISSING_DISK, NOT_FOLLOWED
 from daemon.notes.folders.note_paths import folded, is_synced, item_at, portable_path
 from daemon.notes.folders.notes_disk import NotesDisk
 from daemon.notes.folders.skip_rules import SkipRule, rule_by_name
@@ -113,6 +113,9 @@ class NotesFolderView(msgspec.Struct, frozen=True):
 
 def path_state(view: NotesFolderView, path: str) -> PathState:
     """Return the state of a path in a folder; "" is the folder itself. Blocks."""
+    # A link is listed, but its state is that of its rule.
+    obstacles = {at: why for at, why in view.left_out.items() if why != NOT_FOLLOWED}
+    view = replace(view, left_out=obstacles)
     disk, cycle = _fresh_disk(view), view.cycle
     stopped = None if view.trouble is None else PathState("attention", *view.trouble)
     try:

@@ -90,12 +90,14 @@ def test_a_known_folder_is_sent_as_a_tar_of_its_files(
     with tarfile.open(fileobj=io.BytesIO(request.content)) as sent:
         assert sent.getnames() == [
             ".fractality/graph.jsonl",
+            ".fractalityignore",
             "Über.md",
             "deep/er/two.MD",
             "a film.mp4",
         ]
         assert {sent.extractfile(each).read() for each in sent} == {  # type: ignore[union-attr]  # all are files
             b"what notes cannot hold",
+            b"\n/outside.md",
             b"eins",
             b"zwei" * 1000,
             film,
