@@ -8,7 +8,7 @@ import pytest
 
 from crdt.store.sources.notes_folders import read_notes_folders
 from daemon.formats.markdown.notes import MAX_NOTE_BYTES
-from daemon.notes.folders.disk.errors import LINKED_EDITOR, NAME_REFUSED
+from daemon.notes.folders.disk.errors import LINKED_EDITOR, NAME_REFUSED, NOT_FOLLOWED
 from daemon.notes.folders.note_paths import STATUS_NOTE
 from daemon.notes.folders.path_states import NotesFolderView, path_state
 from daemon.notes.folders.skip_rules import SkipRule
@@ -82,6 +82,9 @@ def test_each_path_has_the_state_that_the_other_device_shows(two, seed):
     exchange(*two)
 
     listed = laptop.cycle.left_out
+    for link in [at for at, why in listed.items() if why == NOT_FOLLOWED]:
+        assert state_of(laptop, link).rule is SkipRule.LINK
+        del listed[link]
     assert is_troubled or listed == {}
     for path in paths_below(laptop.folder):
         own, other = laptop.folder / path, phone.folder / path
