@@ -78,9 +78,8 @@ def test_conflicts_cross_with_their_files():
 
         paths = [str(vault(ada) / "family" / name) for name in ("Dose.md", "Year.md")]
         move = {"paths": paths, "to": str(vault(ada))}
-        assert (
-            len(ada.api.request("POST", "/v1/spaces/move", move).document["files"]) == 3
-        )
+        moved = ada.api.request("POST", "/v1/spaces/move", move).document["files"]
+        assert len(moved) == 4  # with the conflict copy and the picture
         assert (len(sides(ada.api)), sides(shared)) == (4, [])
 
         before = sides(ada.api)
