@@ -11,8 +11,10 @@ from crdt.replica.backup import open_backup
 from crdt.store.database import Database
 from crdt.store.store_files import PAGE_BYTES
 from daemon.core.home.home import automatic_folder
+from daemon.core.home.passphrases import lock_anew
 from daemon.core.home.setup import new_device, open_key
 from daemon.core.home.space_folders import space_folders
+from daemon.system.first_run.damaged_home import examined_home
 from daemon.system.first_run.restoring import check_backup
 from fractality_client import platform
 from tests.support.daemons import later
@@ -25,7 +27,7 @@ from tests.support.daemons.daemons import (
     wait_until,
 )
 from tests.support.daemons.desktops import desktop_in
-from tests.support.daemons.device_groups import QUIET
+from tests.support.daemons.device_groups import QUIET, devices, peer_port, wait_in_step
 
 
 def run(home, *words, typed=""):
@@ -166,6 +168,64 @@ def test_an_erasure_replaces_the_automatic_backups(tmp_path):
         (backup,) = latest_backups(home)
         assert check_backup(backup, words)[1].nodes == before - 1
         assert not any(automatic_folder(home).glob(copies))
+
+
+def test_a_device_that_joins_again_takes_over_the_backups_of_its_home(tmp_path):
+    """Otherwise they would stay for ever, and no erasure would reach them."""
+    with devices(tmp_path, "desk", "laptop") as (desk, laptop):
+        desk.api.put_node("secret")
+        wait_in_step(desk, laptop)
+        back_up_on_day(laptop, 1)
+        (former,) = latest_backups(laptop.home)
+        assert laptop.stop() == 0
+        code = desk.api.request("POST", "/v1/pairing", {}).document["code"]
+        place = "--at", f"127.0.0.1:{peer_port(desk)}"
+        joined = run(laptop.home, "join", code, *place, "--again", "--key-file")
+        assert joined.returncode == 0, joined.stderr
+        laptop.start(*QUIET)
+        wait_until(lambda: laptop.api.request("GET", "/v1/nodes/secret").status == 200)
+
+        assert run(laptop.home, "erase", "secret", "--yes").returncode == 0
+
+        wait_until(lambda: not former.exists())
+        assert len(latest_backups(laptop.home)) == 1
+
+
+def test_a_home_with_a_passphrase_is_restored_and_keeps_it(tmp_path):
+    """The backup opens with the phrase, and the new store has the former key."""
+    home, words = tmp_path / "home", make_home(tmp_path / "home").words
+    with serving(home, *QUIET) as daemon:
+        daemon.api.put_node("roof", "Close the roof")
+        back_up_on_day(daemon, 1)
+        daemon.stop()
+    key = lock_anew(home, words, lambda: "correct horse battery")
+    (home / "store.db").write_bytes(b"damaged")
+
+    examined_home(home, lambda: "correct horse battery").restore(words)
+
+    assert open_key(home, lambda: "correct horse battery") == key
+    assert key.source == "passphrase"
+    with Database(home, key.key) as database:
+        query = "SELECT label FROM node WHERE key = 'roof'"
+        assert database.writer.execute(query).get == "Close the roof"
+
+
+def test_a_transfer_folder_that_gets_into_a_notes_folder_is_paused(tmp_path):
+    """Else each of its files would become an attachment, and cause more files."""
+    home, vault, stick = tmp_path / "home", tmp_path / "vault", tmp_path / "a" / "stick"
+    stick.mkdir(parents=True)
+    with serving(home, *QUIET) as daemon:
+        daemon.api.request("POST", "/v1/notes-folders", {"path": str(vault)})
+        daemon.api.request("POST", "/v1/folders", {"path": str(stick)})
+        wait_until(lambda: any(stick.iterdir()))
+        daemon.stop()
+        stick.parent.rename(vault / "a")
+        stick.parent.symlink_to(vault / "a")
+
+        daemon.start(*QUIET)
+
+        wait_until(lambda: "in the notes folder" in str(daemon.api.get("/v1/folders")))
+        assert daemon.api.get("/v1/folders")["items"][0]["paused"]
 
 
 def test_places_and_notes_folders_are_kept_apart(tmp_path):

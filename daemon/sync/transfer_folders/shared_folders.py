@@ -119,6 +119,8 @@ class _Used(msgspec.Struct, eq=False):
     carrier: AttachmentCarrier
     standing: FolderStanding = msgspec.field(default_factory=FolderStanding)
     last_ms: int | None = None
+    resolved: Path | None = None
+    """Where its path last led: a parent may have become a symbolic link."""
     steps: _Steps = msgspec.field(
         default_factory=lambda: _Steps(Visits("transfer folder sync"))
     )
@@ -368,8 +370,8 @@ class SharedFolders(RunningPart):
         )
         if folder.access != "none":
             loops = (
-                self._keep(folder, used.steps, partial(self._step, used)),
-                self._keep(folder, used.inner_steps, used.carrier.step),
+                self._keep(used, used.steps, partial(self._step, used)),
+                self._keep(used, used.inner_steps, used.carrier.step),
             )
             used.tasks = [asyncio.create_task(each) for each in loops]
         self._used[folder.path] = used
@@ -381,22 +383,20 @@ class SharedFolders(RunningPart):
             with suppress(asyncio.CancelledError):
                 await task
 
-    async def _keep(
-        self, folder: SharedFolder, steps: _Steps, step: FolderStep
-    ) -> None:
+    async def _keep(self, used: _Used, steps: _Steps, step: FolderStep) -> None:
         while not self._notes.are_spaces_settled():  # noqa: ASYNC110  # it has no event
             await asyncio.sleep(_SETTLE_SECONDS)
-        await steps.visits.keep(partial(self._visit, folder, steps, step))
+        await steps.visits.keep(partial(self._visit, used, steps, step))
 
-    async def _visit(
-        self, folder: SharedFolder, steps: _Steps, step: FolderStep
-    ) -> float:
+    async def _visit(self, used: _Used, steps: _Steps, step: FolderStep) -> float:
         """Run a step; return the seconds to the next poll: folders send no events."""
         if self._mesh.view.is_paused or self._mesh.view.awaits_member:
             return LOOK_SECONDS
         asked = steps.asked
         try:
-            if self._notes.around(Path(folder.path)) is None:
+            if steps is used.steps:  # the thread times one job at once
+                used.resolved = await used.thread(Path(used.folder.path).resolve)
+            if self._notes_around(used) is None:
                 await step()
         except FractalityError as error:
             # If the store of this device failed, `status` says so.
@@ -405,6 +405,9 @@ class SharedFolders(RunningPart):
             report_fault("a transfer folder", error)
         steps.served = asked
         return LOOK_SECONDS
+
+    def _notes_around(self, used: _Used) -> str | None:
+        return self._notes.around(used.resolved or Path(used.folder.path))
 
     async def _step(self, used: _Used) -> None:
         used.standing = await used.exchange.step(is_urgent=used.steps.is_wanted)
@@ -439,7 +442,7 @@ class SharedFolders(RunningPart):
         missing = used.carrier.count_missing()
         if missing and used.carrier.is_out_of_room and cause is None:
             cause, fix = explain_attachments(missing)
-        if notes := self._notes.around(Path(used.folder.path)):
+        if notes := self._notes_around(used):
             cause, fix = explain_synced(notes)
         members = [self._mesh.view.member(each) for each in standing.devices]
         return FolderReport(

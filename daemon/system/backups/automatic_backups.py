@@ -34,7 +34,7 @@ from daemon.core.home.home import (
 )
 from daemon.core.home.phrase_copy import delete_phrase_copy, write_phrase_copy
 from daemon.system.backups.backup_writer import BackupSource, BackupWriter, MadeBackup
-from daemon.system.backups.backups import ScheduledBackups, forget_deleted
+from daemon.system.backups.backups import ScheduledBackups, backup_stem, forget_deleted
 from fractality_client.messages import Message
 
 _KEPT: Final = 2
@@ -54,6 +54,30 @@ class BackedUpDevice(msgspec.Struct, frozen=True):
 
     id: str
     name: str
+
+
+def backed_up_device(home: Path) -> BackedUpDevice | None:
+    """Return the device whose automatic backups a home has, if it has any."""
+    try:
+        noted = (home / LAST_AUTOMATIC_NAME).read_bytes()
+        return msgspec.json.decode(noted, type=BackedUpDevice)
+    except (OSError, msgspec.DecodeError):
+        return None
+
+
+def adopt_backups(home: Path, device: BackedUpDevice) -> None:
+    """Give the automatic backups of a home's former device to its present one, which
+    then replaces them in time, or after an erasure.
+    """
+    former, marker = backed_up_device(home), home / LAST_AUTOMATIC_NAME
+    if former is None or former.id == device.id:
+        return
+    old, new = backup_stem(former.id), backup_stem(device.id)
+    for path in [*automatic_folder(home).glob(f"{old}*")]:
+        path.rename(path.with_name(path.name.replace(old, new)))
+    backed_up = marker.stat().st_mtime
+    write_private(marker, msgspec.json.encode(device))
+    os.utime(marker, (backed_up, backed_up))
 
 
 class AutomaticBackups(ScheduledBackups):
@@ -109,6 +133,7 @@ class AutomaticBackups(ScheduledBackups):
 
         async with self._stepping:
             await asyncio.to_thread(make_private, self.folder)
+            await asyncio.to_thread(adopt_backups, self._home, self._device)
             # In the owner's thread, so that no confirmation comes in between.
             await self._writer.personal.run(
                 lambda each: copy_phrase(each.read_store(read_unconfirmed_phrase))

@@ -41,7 +41,11 @@ from daemon.core.home.home import (
 from daemon.core.home.migrations.upgrade import upgrade_home
 from daemon.core.home.phrase_copy import read_phrase_copy
 from daemon.core.home.setup import AskPassphrase, InitResult, open_key
-from daemon.system.backups.automatic_backups import BackedUpDevice
+from daemon.system.backups.automatic_backups import (
+    BackedUpDevice,
+    adopt_backups,
+    backed_up_device,
+)
 from daemon.system.backups.backups import (
     ScheduledBackup,
     backup_stem,
@@ -100,7 +104,7 @@ class DamagedHome(msgspec.Struct, frozen=True):
             key=self.key,
             keeps_words=unconfirmed is not None,
         )
-        self._hand_over(file.parent, made.device)
+        adopt_backups(self.home, BackedUpDevice(made.device, self.device.name))
         spaces = [replace(each, paused=()) for each in spaces]
         return replace(made, paused=()), found, spaces
 
@@ -112,22 +116,10 @@ class DamagedHome(msgspec.Struct, frozen=True):
         verify_backup(self.backups[-1].path, words)
         return self.backups[-1].path
 
-    def _hand_over(self, folder: Path, device: str) -> None:
-        """Make the backups those of the new device, which replaces them in time."""
-        old, new = backup_stem(self.device.id), backup_stem(device)
-        for path in [*folder.glob(f"{old}*")]:
-            path.rename(folder / path.name.replace(old, new))
-        noted = msgspec.json.encode(BackedUpDevice(device, self.device.name))
-        write_private(self.home / LAST_AUTOMATIC_NAME, noted)
-        os.utime(self.home / LAST_AUTOMATIC_NAME, (self.backups[0].time_ms / 1000,) * 2)
-
 
 def damaged_home(home: Path, key: StoreKey) -> DamagedHome | None:
     """Return a home with its automatic backups; None if it has none."""
-    try:
-        noted = (home / LAST_AUTOMATIC_NAME).read_bytes()
-        device = msgspec.json.decode(noted, type=BackedUpDevice)
-    except (OSError, msgspec.DecodeError):
+    if (device := backed_up_device(home)) is None:
         return None
     found = reversed(scheduled_backups(automatic_folder(home)))
     own = [e for e in found if e.path.name.startswith(backup_stem(device.id))]
