@@ -1,10 +1,13 @@
-"""Selects the replaced versions of an attachment to delete before their week ends.
+"""Selects the replaced versions of an attachment to delete before their 30 days end.
 
-Rule: the last version from each device stays. After a stale or concurrent save, it
-may be the only copy of that device's work.
+Rules of this file, which hold whatever the sizes are:
+1. The last version from each device stays. After a stale or concurrent save, it may be
+   the only copy of that device's work.
+2. The version from before a run of saves stays, as does one that was then halved.
 """
 
 from collections.abc import Hashable, Mapping, Sequence
+from itertools import pairwise
 from typing import Final
 
 import msgspec
@@ -16,6 +19,8 @@ from transport.file_sync.frames import FileHash
 MAX_VERSIONS: Final = 32
 _ROOM_IN_SIZES: Final = 2
 _LEAST_ROOM_BYTES: Final = 1_500_000
+_PAUSE_MS: Final = 10 * 60 * 1000
+"""A pause of this length ends a run of saves."""
 _DAY_MS: Final = 24 * 3600 * 1000
 
 
@@ -52,7 +57,8 @@ def thinned_versions(
     of_devices = {each.device: each.hash for each in reversed(versions)}
     of_days = {each.time_ms // _DAY_MS: each.hash for each in reversed(versions)}
     kept = {*of_devices.values(), *(each.hash for each in stored[:1])} & sizes.keys()
-    room = max(_ROOM_IN_SIZES * size, _LEAST_ROOM_BYTES)
+    kept |= _before_runs(versions, sizes, size)
+    room = max(_ROOM_IN_SIZES * max([size, *sizes.values()]), _LEAST_ROOM_BYTES)
     room -= sum(sizes[each] for each in kept)
     last_of_day = {*of_days.values()}
     for each in sorted(stored, key=lambda each: each.hash not in last_of_day):
@@ -61,3 +67,23 @@ def thinned_versions(
             kept.add(each.hash)
             room -= sizes[each.hash]
     return {each.hash for each in stored} - kept
+
+
+def _before_runs(
+    versions: Sequence[PastFile], sizes: Mapping[FileHash, int], size: int
+) -> set[FileHash]:
+    """Return the stored versions from before a run of saves or a loss of half the size:
+    the newest `MAX_VERSIONS` of them, and the first that was replaced on each day.
+    """
+    found: list[FileHash] = []
+    of_days: dict[int, FileHash] = {}
+    for later, each in pairwise(versions):
+        if each.hash in sizes:
+            has_lasted = (
+                each is versions[-1] or later.time_ms - each.time_ms >= _PAUSE_MS
+            )
+            if has_lasted or sizes[each.hash] > 2 * size:
+                found.append(each.hash)
+                of_days[later.time_ms // _DAY_MS] = each.hash
+            size = sizes[each.hash]
+    return {*found[:MAX_VERSIONS], *of_days.values()}

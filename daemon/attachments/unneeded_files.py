@@ -3,11 +3,14 @@
 from collections.abc import Callable, Collection, Iterable
 from typing import Final
 
+from crdt.read_model.past.node_past import TRASH_MS
 from daemon.attachments.file_store import HeldFile
 from transport.file_sync.frames import FileHash
 
-GRACE_MS: Final = 7 * 24 * 3600 * 1000
-"""How long an unreferenced file stays after its last use: its note may yet arrive."""
+GRACE_MS: Final = TRASH_MS
+"""How long an unreferenced file stays after its last use: the history can restore a
+replaced one, and the note of a new one may yet arrive.
+"""
 
 
 def unneeded(

@@ -288,7 +288,7 @@ async def test_a_file_goes_a_while_after_its_last_thought() -> None:
         held = home.attachments.local_files.held
 
         await home.owner.write(DeleteNode(key="a"))
-        home.now_ms += 2 * GRACE_MS
+        home.now_ms += TRASH_MS - 1
         await home.attachments.tidy()
         assert held
 

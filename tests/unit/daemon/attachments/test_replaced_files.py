@@ -21,21 +21,38 @@ def kept_of(saves, size):
 
 
 def test_a_large_file_keeps_two_versions():
-    """A hundred saves of a book cost three times its size."""
-    assert kept_of([("laptop", -n) for n in range(100)], 30_000_000) == [1, 2]
+    """A run of saves costs three times its size: the version before the run stays."""
+    assert kept_of([("laptop", -n) for n in range(100)], 30_000_000) == [1, 99]
 
 
 def test_a_small_file_keeps_a_bounded_number():
-    """The newest ones stay."""
+    """The newest ones stay, and the one from before the run."""
     assert kept_of([("laptop", -n - 1) for n in range(100)], 10) == [
-        *range(1, MAX_VERSIONS + 1)
+        *range(1, MAX_VERSIONS),
+        99,
     ]
 
 
 def test_the_last_version_of_yesterday_outlasts_those_of_today():
     """It is the one to which people want to go back."""
     saves = [("laptop", DAY_MS + 9 - n) for n in range(20)]
-    assert kept_of(saves, 30_000_000) == [1, 10]
+    assert kept_of(saves, 500_000) == [1, 10, 19]
+
+
+def test_the_version_before_each_run_of_saves_stays():
+    """However large it is, and however many runs follow on other days."""
+    runs = [-day * DAY_MS - n for day in range(30) for n in range(5)]
+    kept = kept_of([("laptop", each) for each in runs], 10**9)
+    assert kept == [1, *range(5, 150, 5), 149]
+
+
+def test_a_version_that_was_emptied_stays():
+    """Even in the middle of a run of saves, whatever the new size is."""
+    versions = [PastFile(bytes([n]) * 32, "laptop", -n) for n in range(60)]
+    sizes = {e.hash: 10**8 if e.hash[0] >= 50 else 10 for e in versions[1:]}
+    while dropped := thinned_versions(versions, sizes, 10):
+        sizes = {each: sizes[each] for each in sizes.keys() - dropped}
+    assert sorted(each[0] for each in sizes) == [1, 50, 59]
 
 
 def test_the_last_version_of_each_device_stays():
