@@ -51,5 +51,5 @@ def is_conflict_copy(node: Node) -> bool:
     """Whether a node is an unresolved conflict copy."""
     if node.type != "file":
         return node.type == OTHER_VERSION
-    is_marked = original_name(item_in(node.metadata) or "") is not None
+    is_marked = original_name(item_in(node.metadata) or node.key) is not None
     return is_marked and KEPT_COPY not in node.metadata

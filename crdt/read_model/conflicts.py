@@ -14,6 +14,7 @@ from crdt.graph.conflict_copies import (
     original_name,
 )
 from crdt.graph.origin import CONFLICT, moved_to, origin_of
+from crdt.graph.properties import FIELDS, with_fields
 from crdt.graph.records import OTHER_VERSION, Node
 from crdt.index.graph_index import TRASHED, VISIBLE
 from crdt.merging.conflict_records import ConflictKind, open_conflicts, records_in
@@ -122,12 +123,18 @@ def disputed_names(copy: Node) -> list[str]:
     return [e for e in names if isinstance(e, str)] if isinstance(names, list) else []
 
 
+def disputed_fields(copy: Node) -> dict[str, str]:
+    """Return a conflict copy's side of a disputed label, type or network."""
+    values = {field: copy.metadata.get(name) for name, field in FIELDS.items()}
+    return {field: each for field, each in values.items() if isinstance(each, str)}
+
+
 def _disputed_values(original: Node | None, copy: Node) -> tuple[str, str] | None:
     if original is None or not (names := disputed_names(copy)):
         return None
     one, two = (
-        "".join(property_text(name, node.metadata.get(name)) for name in names)
-        for node in (original, copy)
+        "".join(property_text(FIELDS.get(e, e), values.get(e)) for e in names)
+        for values in (with_fields(original), with_fields(copy) | copy.metadata)
     )
     return one, two
 

@@ -37,8 +37,9 @@ from crdt.envelopes.payload import (
 from crdt.errors import UnfoundedError
 from crdt.graph.branch_deletions import has_branch_entry
 from crdt.graph.events import Event
-from crdt.graph.origin import CONFLICT, ORIGIN, is_program_name, origin_of
+from crdt.graph.origin import CONFLICT
 from crdt.graph.placements import claims_in, without_claims
+from crdt.graph.properties import FIELDS, is_merged, merged_values, with_fields
 from crdt.graph.records import DEFAULT_EDGE_TYPE, Edge, Node, is_same
 from crdt.graph.schema import SEPARATOR, TOMBSTONE, Entries, fold_edge, fold_node
 from crdt.graph.shard_content import (
@@ -56,7 +57,7 @@ from crdt.replica.merging_bodies import merge_body
 from crdt.replica.staging.arrived_erasures import note_erasure, note_lost_node
 from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.devices import OWN_DEVICE
-from crdt.store.property_changes import note_replaced
+from crdt.store.property_changes import note_properties, note_replaced
 from crdt.store.shards import Shards
 from crdt.yjs.creations import Creations
 from crdt.yjs.derived_clients import is_derived
@@ -337,10 +338,15 @@ def _stage_node(
     if after is not None:
         if batch.has_body(number):
             after = msgspec.structs.replace(after, has_body=True)
-        if before is not None and batch.has_others:
+        if before is not None and batch.origin is not None:
             changes = fields_of(before), fields_of(after)
             lost = _unseen(batch, number, changes, entries, written)
-            lost -= _to_merge(batch, number, before, lost)
+            lost -= _to_merge(batch, number, before, after, lost)
+            note_properties(
+                batch.connection,
+                (number, *batch.origin),
+                *map(merged_values, (before, after)),
+            )
             # Ignore conflict records: two devices that record the same conflict may
             # name its authors differently.
             lost = {each for each in lost if not each.startswith(f"m.{CONFLICT}")}
@@ -384,23 +390,25 @@ def _unseen(
     return found
 
 
-def _to_merge(batch: WriteBatch, number: int, node: Node, lost: set[str]) -> set[str]:
-    """Queue a note's overwritten properties for a merge, and return them."""
-    if not lost or origin_of(node) is None:
-        return set()
+def _to_merge(
+    batch: WriteBatch, number: int, node: Node, after: Node, lost: set[str]
+) -> set[str]:
+    """Queue a node's overwritten values for a merge; return those that are metadata."""
     if node.type == "file" and node.deleted_ms is not None:
         return set()  # a file that was deleted here needs no conflict copy
+    names = {each: each[2:] for each in lost if each.startswith("m.")}
+    names |= {
+        e: name for name, e in FIELDS.items() if e in lost and is_merged(after, name)
+    }
     found = {
-        each
-        for each in lost
-        if each.startswith("m.")
-        and (each[2:] == ORIGIN or not is_program_name(each[2:]))
-        and _is_own(batch, number, fields_of(node), {each})
+        each: name
+        for each, name in names.items()
+        if is_merged(node, name) and _is_own(batch, number, fields_of(node), {each})
     }
     if found:
-        place, names = (number, batch.past.device), (each[2:] for each in found)
-        note_replaced(batch.connection, place, node.metadata, names)
-    return found
+        place = number, batch.past.device
+        note_replaced(batch.connection, place, with_fields(node), found.values())
+    return found.keys() - FIELDS.values()
 
 
 def _is_own(

@@ -16,6 +16,7 @@ from crdt.graph.origin import (
     origin_of,
     shown_metadata,
 )
+from crdt.graph.properties import FIELD, FIELDS, with_fields
 from crdt.graph.records import Metadata, Node
 from crdt.merging.front_merge import merge_fronts
 from crdt.merging.property_merge import ABSENT, merge_values
@@ -32,7 +33,11 @@ def merge_properties(
     """Merge overwritten properties; `replaced` maps names to (base, local value)."""
     values, conflicts = {}, {}
     for name, (base, own) in replaced.items():
-        present = node.metadata.get(name, ABSENT)
+        present = with_fields(node).get(name, ABSENT)
+        if name in FIELDS:
+            if own not in (base, present):
+                conflicts[name] = own
+            continue
         if is_program_name(name):
             values[name] = _merged_origin(base, present, own)
             continue
@@ -50,13 +55,16 @@ def merge_properties(
     except InvalidError:  # together they are too large
         merged, conflicts = node.metadata, {n: own for n, (_, own) in replaced.items()}
     if conflicts:
-        other = msgspec.structs.replace(node, metadata=_with(merged, conflicts))
+        label = conflicts.get(f"{FIELD}label", node.label)
+        metadata = _with(merged, conflicts)
+        other = msgspec.structs.replace(node, label=label, metadata=metadata)
         mark = msgspec.json.encode(_with({}, conflicts)).decode()
         text = batch.text(number)
         write_other_version(batch, number, other, text, mark, disputed=[*conflicts])
-    if origin_of(msgspec.structs.replace(node, metadata=merged)) is not None:
+    has_origin = origin_of(msgspec.structs.replace(node, metadata=merged)) is not None
+    if has_origin or ORIGIN not in merged:
         set_metadata(batch, number, merged)
-        if ORIGIN in replaced:
+        if has_origin and ORIGIN in replaced:
             _join_fronts(batch, number, *replaced[ORIGIN], node.metadata.get(ORIGIN))
 
 

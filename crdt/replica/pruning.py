@@ -100,11 +100,10 @@ class Pruning:
         everywhere = {self._chains.number(each): held[each] for each in held}
         with self._writer.preemptible():  # there are many while a device is away
             nodes = settled_nodes(self._connection, everywhere, now_ms)
-        own = everywhere.get(OWN_DEVICE, 0)
-        if not nodes and not has_known_changes(self._connection, own):
+        if not nodes and not has_known_changes(self._connection, everywhere):
             return False
         with self._writer.transaction():
-            forget_changes(self._connection, own)
+            forget_changes(self._connection, everywhere)
             for node in nodes:
                 forget_versions(self._connection, node)
         return True

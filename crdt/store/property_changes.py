@@ -1,11 +1,11 @@
-"""Stores how this device changed the properties of notes, until all devices know it.
+"""Stores how the properties of nodes changed, until all devices know it.
 
 Of two values that were written apart, the graph keeps one. The device whose value lost
 finds here from which value both began, and merges them, see
 `crdt.replica.merging_properties`. All functions write in the caller's transaction.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from typing import Any
 
 import apsw
@@ -18,14 +18,14 @@ from crdt.store.devices import OWN_DEVICE
 
 def note_properties(
     connection: apsw.Connection,
-    place: tuple[int, int],
+    place: tuple[int, int, int],
     before: Metadata,
     after: Metadata,
 ) -> None:
-    """Record a local property change; `place` is (node, sequence of its envelope)."""
+    """Record a change; `place` is (node, device, sequence of its envelope)."""
     connection.executemany(
-        "INSERT INTO property_change (node, sequence, name, before, after)"
-        " VALUES (?, ?, ?, ?, ?)",
+        "INSERT INTO property_change (node, device, sequence, name, before, after)"
+        " VALUES (?, ?, ?, ?, ?, ?)",
         [
             (*place, name, _encoded(before, name), _encoded(after, name))
             for name in {**before, **after}
@@ -40,20 +40,23 @@ def note_replaced(
     own: Metadata,
     names: Iterable[str],
 ) -> None:
-    """Record properties overwritten concurrently; `place` is (node, winning device)."""
+    """Record properties overwritten concurrently; `place` is (node, winning device).
+
+    The base is the last value that the winner knew, whoever changed it since.
+    """
     node, author = place
-    query = "SELECT sequence FROM past WHERE author = ? AND device = ?"
-    known = connection.execute(query, (author, OWN_DEVICE)).get or 0
     for name in names:
         base = value = _encoded(own, name)
         changes: list[Any] = connection.execute(
-            "SELECT before, after FROM property_change"
-            " WHERE node = ? AND name = ? AND sequence > ? ORDER BY id DESC",
-            (node, name, known),
+            "SELECT before, after FROM property_change AS change"
+            " WHERE node = ?1 AND name = ?2 AND device != ?3 AND sequence > ifnull("
+            " (SELECT sequence FROM past WHERE author = ?3 AND device = change.device),"
+            " 0) ORDER BY id DESC",
+            (node, name, author),
         ).fetchall()
         for before, after in changes:
             if after != base:
-                break  # another device wrote between two changes
+                break  # the winner knew the change between these two
             base = before
         connection.execute(
             "INSERT OR IGNORE INTO replaced_property VALUES (?, ?, ?, ?)",
@@ -69,8 +72,9 @@ def note_invalid_front(
     property changes. `place` is (node, that device).
     """
     rows = connection.execute(
-        "SELECT DISTINCT name FROM property_change WHERE node = ? AND sequence >"
-        " ifnull((SELECT sequence FROM past WHERE author = ? AND device = ?), 0)",
+        "SELECT DISTINCT name FROM property_change WHERE node = ?1 AND device = ?3 AND"
+        " sequence > ifnull((SELECT sequence FROM past WHERE author = ?2 AND"
+        " device = ?3), 0)",
         (*place, OWN_DEVICE),
     )
     names = {str(name) for (name,) in rows}
@@ -93,18 +97,19 @@ def take_replaced(connection: apsw.Connection, node: int) -> dict[str, tuple[Any
     return {name: (_decoded(base), _decoded(own)) for name, base, own in rows}
 
 
-def has_known_changes(connection: apsw.Connection, sequence: int) -> bool:
-    """Whether any property changes are recorded for envelopes up to `sequence`."""
-    query = "SELECT sequence <= ? FROM property_change ORDER BY id LIMIT 1"
-    return bool(connection.execute(query, (sequence,)).get)
+def has_known_changes(connection: apsw.Connection, known: Mapping[int, int]) -> bool:
+    """Whether a version vector, by local device number, covers the oldest change."""
+    query = "SELECT device, sequence FROM property_change ORDER BY id LIMIT 1"
+    oldest = connection.execute(query).get
+    return oldest is not None and bool(oldest[1] <= known.get(oldest[0], 0))
 
 
-def forget_changes(connection: apsw.Connection, sequence: int) -> None:
-    """Delete a batch of recorded property changes, of envelopes up to `sequence`."""
-    connection.execute(
-        "DELETE FROM property_change WHERE sequence <= ?"
+def forget_changes(connection: apsw.Connection, known: Mapping[int, int]) -> None:
+    """Delete a batch of the changes that a version vector covers."""
+    connection.executemany(
+        "DELETE FROM property_change WHERE device = ? AND sequence <= ?"
         " AND id < (SELECT min(id) + 2000 FROM property_change)",
-        (sequence,),
+        [*known.items()],
     )
 
 

@@ -15,7 +15,8 @@ from typing import Any, Final
 
 import apsw
 
-from crdt.graph.origin import origin_of
+from crdt.graph.origin import is_program_name
+from crdt.graph.properties import with_fields
 from crdt.graph.records import Node
 from crdt.ids import SHARD_COUNT, DeviceId, format_id
 from crdt.store.bodies import pack_update, stored_updates, unpack_updates
@@ -63,9 +64,12 @@ class TextVersions:
 
     def add_fields(self, node: int, before: Node, after: Node) -> None:
         """Note a change of a note's properties by this device."""
-        if origin_of(before) is not None:
-            place = node, self.next_sequence
-            note_properties(self._connection, place, before.metadata, after.metadata)
+        if not is_program_name(before.key):
+            place, values = (
+                (node, OWN_DEVICE, self.next_sequence),
+                map(with_fields, (before, after)),
+            )
+            note_properties(self._connection, place, *values)
 
     def add(self, node: int, version: Version, *, is_delayed: bool = True) -> bool:
         """Record a remote version; return whether it is concurrent live typing.

@@ -17,7 +17,7 @@ from crdt.graph.records import (
     Node,
 )
 from crdt.graph.replaced_files import as_successor, joined_versions
-from crdt.read_model.conflicts import disputed_names, original_of
+from crdt.read_model.conflicts import disputed_fields, disputed_names, original_of
 from crdt.replica.commands.bodies import put_body
 from crdt.replica.commands.conflict_recording import (
     set_metadata,
@@ -58,7 +58,13 @@ def _take_copy(batch: WriteBatch, copied: int, copy: Node, key: str) -> None:
     metadata = node.metadata | values | _replacing_file(batch, node, copy)
     limits.check_metadata(shown_metadata(metadata))
     limits.check_body(batch.text(copied))
-    replace_node(batch, number, node, metadata=metadata)
+    fields = disputed_fields(copy)
+    for field, value in fields.items():
+        if field == "label":
+            limits.check_label(value)
+        else:
+            limits.check_name(field, value)
+    replace_node(batch, number, node, metadata=metadata, **fields)
     if not names and node.type != "file":
         put_body(batch, PutBody(key, batch.text(copied)))
 

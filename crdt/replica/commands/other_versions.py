@@ -12,6 +12,7 @@ import msgspec
 from crdt.graph.commands import text_tag
 from crdt.graph.conflict_copies import DISPUTED, copy_mark, copy_path
 from crdt.graph.origin import Origin, origin_of, shown_metadata, with_origin
+from crdt.graph.properties import FIELDS
 from crdt.graph.records import DEFAULT_EDGE_TYPE, OTHER_VERSION, Edge, Node
 from crdt.ids import MAX_BODY_BYTES, MAX_KEY_BYTES, MAX_LABEL_BYTES, NodeKey, edge_id
 from crdt.replica.staging.write_batch import WriteBatch
@@ -42,15 +43,15 @@ def write_other_file(batch: WriteBatch, node: Node, file: Any) -> None:
     """Stage a conflict copy of an attachment, if `file` describes a different file."""
     origin, now = origin_of(node), batch.now_ms
     match file, node.metadata.get("file"):
-        case {"hash": str(own)}, {"hash": present} if origin and own != present:
-            item = copy_path(origin.item, own)
+        case {"hash": str(own)}, {"hash": present} if own != present:
+            item = copy_path(origin.item if origin else node.label, own)
         case _:
             return
     key = NodeKey(copy_path(node.key, own))
     if len(key.encode()) > MAX_KEY_BYTES:
         key = NodeKey(_with_ending(node.key, copy_mark(own), MAX_KEY_BYTES))
     if batch.node(batch.index.keys.number(key)) is None:
-        metadata = with_origin({"file": file}, Origin(origin.source, item))
+        metadata = with_origin({"file": file}, origin and Origin(origin.source, item))
         label = _with_ending(item.rpartition("/")[2], "", MAX_LABEL_BYTES)
         batch.create_node(Node(key, label, "file", metadata, node.network, now, now, 1))
 
@@ -80,6 +81,7 @@ def _write(
             label = _with_ending(item.rpartition("/")[2][:-3], "", MAX_LABEL_BYTES)
     if disputed:
         metadata[DISPUTED] = [*disputed]
+        metadata |= {e: node.metadata[e] for e in disputed if e in FIELDS}
     now = batch.now_ms
     other = batch.create_node(
         Node(key, label, OTHER_VERSION, metadata, node.network, now, now, 1)

@@ -270,6 +270,32 @@ def add_note_by_api(house, one, dice):
         wait_until(lambda: one.scan() or lines[1] in str(one.files()))
 
 
+@step(0)
+def change_properties_by_api(house, one, _dice):
+    """Two computers, apart, change a list and a value of a note without a file."""
+    house.rest()
+    key, pair = house.new_name("party"), (one, house.other(one))
+    route = node_path(key)
+    made = {"label": key, "type": "topic", "metadata": {"guests": ["Ada"], "year": 1}}
+    assert one.ask("PUT", route, made).status == 201
+    wait_until(lambda: pair[1].ask("GET", route).status == 200)
+    one.set_apart(is_apart=True)
+    for each, guest, year in zip(pair, ("Ben", "Cleo"), (2, 3), strict=True):
+        values = {"guests": ["Ada", guest], "year": year}
+        assert each.ask("PATCH", route, {"metadata": values}).status == 200
+    one.set_apart(is_apart=False)
+    listing = f"/v1/conflicts?key={key}"
+    wait_until(lambda: all(each.items(listing) for each in pair))
+    (conflict,) = one.items(listing)
+    guests = one.ask("GET", route).document["metadata"]["guests"]
+    require(sorted(guests) == ["Ada", "Ben", "Cleo"], "text: a line is lost", guests)
+    sides = {conflict["first"], conflict["second"]}
+    require(sides == {"year: 2\n", "year: 3\n"}, "text: a line is lost", sides)
+    for each in (conflict["key"], key):
+        one.ask("DELETE", node_path(each))
+    house.is_at_rest = False
+
+
 @step(2)
 def change_attachment(house, one, dice):
     """A note's picture is replaced. A note without one gets one."""

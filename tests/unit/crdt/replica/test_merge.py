@@ -92,7 +92,7 @@ def test_the_first_creation_counts_for_energy() -> None:
     """Created on two devices, a node has its first energy from the earlier time."""
     with running(2) as (here, there):
         write(here, PutNode("a", "here"))
-        write(there, PutNode("a", "there"))
+        write(there, PutNode("a", "here"))
 
         agree((here, there))
 
@@ -101,12 +101,15 @@ def test_the_first_creation_counts_for_energy() -> None:
 
 
 def test_creations_of_one_node_merge() -> None:
-    """Created on two devices, a node has the later fields and all metadata."""
+    """Created on two devices, a node has the later fields; a copy has the others."""
     with running(2) as (here, there):
         write(here, PutNode("a", "here", metadata={"phone": 1, "both": 1}))
         write(there, PutNode("a", "there", metadata={"mail": 2, "both": 2}))
 
-        agree((here, there))
+        send(there, here)
+        (copy,) = agree((here, there)).nodes.keys() - {"a"}
+
+        assert b'"both":1' in content(there).nodes[copy][0]
 
         for device in (here, there):
             assert b'"label":"there"' in content(device).nodes["a"][0]
