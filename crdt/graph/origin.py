@@ -69,6 +69,11 @@ UNMARKED: Final = (
     f" AND instr(coalesce(metadata, ''), '\"{_BECAME}\":') = 0"
 )
 """SQL condition for nodes that were not set aside, erased, renamed or merged away."""
+IS_PERSONAL_COPY: Final = (
+    f"(type != 'file' AND ifnull(json_extract(metadata, '$.\"{MOVED}\"[0]') != ''"
+    f" AND json_extract(metadata, '$.\"{MOVED}\"[1]') = deleted_ms, 0))"
+)
+"""SQL condition for `is_personal_copy`."""
 _MADE_FOR_LINKS: Final = ("placeholder", "tag")
 
 
@@ -386,6 +391,11 @@ def moved_to(node: Node) -> str | None:
             return space
         case _:
             return None
+
+
+def is_personal_copy(node: Node) -> bool:
+    """Whether a trashed node holds the history of a note that was shared."""
+    return node.type != "file" and bool(moved_to(node))
 
 
 def has_left(node: Node) -> bool:

@@ -172,8 +172,8 @@ def _text(code: str, name: str) -> Message:
         if name
         else Message(
             "remnant.personal_trash",
-            "If it was moved here from your personal space, the trash there has it for"
-            " 30 days. Erase it there too.",
+            "If it was moved here from your personal space, the trash there may still"
+            " have it. Erase it there too.",
         ),
         "other-space": Message(
             "remnant.other_space",

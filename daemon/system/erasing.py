@@ -53,6 +53,8 @@ class Erasing(RunningPart):
         self._is_asked = False
         self.after_scrub: Callable[[], Awaitable[None]] | None = None
         """Removes erased content from the automatic backups."""
+        self.ended_copies: Callable[[], Awaitable[list[str]]] | None = None
+        """Returns the personal copies of shared notes that no longer exist."""
 
     async def _start(self, parts: AsyncExitStack) -> None:
         run_apart(parts, self._keep())
@@ -122,7 +124,9 @@ class Erasing(RunningPart):
             lambda r: r.erasures.search_earlier(self._wall_ms())
         ):
             pass
-        while self._empties_trash and await self._owner.run(self._empty_trash):
+        ended = await self.ended_copies() if self.ended_copies else []
+        empty = partial(self._empty_trash, ended)
+        while self._empties_trash and await self._owner.run(empty):
             pass
         has_scrubbed = False
         while (state := await self._owner.run(self._step)) is not ScrubState.IDLE:
@@ -144,7 +148,7 @@ class Erasing(RunningPart):
         now_ms = self._wall_ms()
         return replica.erasures.step(now_ms, scrubs_expired=self._empties_trash)
 
-    def _empty_trash(self, replica: Replica) -> bool:
+    def _empty_trash(self, ended: Sequence[str], replica: Replica) -> bool:
         """Erase a batch of nodes that expired in the trash; return whether any were."""
         if not replica.may_write:
             return False
@@ -154,4 +158,4 @@ class Erasing(RunningPart):
         rank = sum(each.may_write and each.device < own for each in members)
         now_ms = self._wall_ms()
         before_ms = replica.settled_ms(now_ms) - TRASH_MS - rank * DAY_MS
-        return replica.erasures.empty_trash(before_ms, now_ms)
+        return replica.erasures.empty_trash(before_ms, now_ms, ended)

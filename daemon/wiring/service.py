@@ -31,6 +31,7 @@ from daemon.notes.folders.notes_folders import NotesFolders
 from daemon.spaces.coordinator import SpaceCoordinator
 from daemon.spaces.invitations import SpaceInvitations
 from daemon.spaces.joining import SpaceJoiner
+from daemon.spaces.personal_copies import ended_copies
 from daemon.spaces.recovering import StatementExchange
 from daemon.spaces.spaces import DAMAGED_SPACE, SharedSpaces
 from daemon.spaces.waiting_joins import WaitingSpaces
@@ -91,6 +92,7 @@ async def open_daemon(start: DaemonStart) -> AsyncIterator[Service]:
         await coordinator.begin(personal, spaces)
         store.listeners.append(coordinator.committed)
         await parts.enter_async_context(spaces)
+        personal.erasing.ended_copies = lambda: ended_copies(personal, [*spaces.opened])
         parts.push_async_callback(joiner.close)
         await parts.enter_async_context(personal.waiting_spaces)
         yield personal

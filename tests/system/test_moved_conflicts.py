@@ -158,7 +158,7 @@ def test_a_hidden_side_that_stays_in_another_shared_space_is_listed():
         assert hidden in str(sides(in_space(ada, family)))
 
 
-def test_an_edit_of_a_moved_note_is_listed_after_the_trash_was_emptied():
+def test_an_edit_of_a_moved_note_is_listed_after_its_copy_was_erased():
     """The erasure leaves a shorter mark of the move."""
     with household() as house:
         files = {"family/a.md": "a\n", "Flight.md": "At nine.\n", "Diary.md": "mine\n"}
@@ -172,7 +172,7 @@ def test_an_edit_of_a_moved_note_is_listed_after_the_trash_was_emptied():
         wait_until(lambda: b"seven" in desk.api.request(*body).content)
         (vault(ada) / "Flight.md").rename(vault(ada) / "family" / "Flight.md")
         wait_until(lambda: "Flight" in str(ada.api.get("/v1/nodes", trash="true")))
-        run(ada, "erase", "--trash", "--yes")
+        run(ada, "erase", "Flight", "--yes")
         run(desk, "sync", "--resume")
 
         wait_until(lambda: files_of(ada).get("Flight.md") == "At seven.\n")

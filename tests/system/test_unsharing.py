@@ -258,7 +258,8 @@ def test_unsharing_reaches_a_computer_that_was_off(house):
     space, family = share(ada), vault(ada) / "family"
     wait_calm(ada, desk)
     desk.stop()
-    run(ada, "erase", "--trash", "--yes")
+    copies = ada.api.get("/v1/nodes", trash="true")["items"]
+    run(ada, "erase", *(each["key"] for each in copies), "--yes")
     (family / "Old.md").unlink()
     save(ada, {"family/Trip.md": "Paris\n", "family/a.png": "b"})
     run(ada, "sync")

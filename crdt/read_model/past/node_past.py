@@ -17,12 +17,13 @@ from typing import Any, Final
 import apsw
 import msgspec
 
-from crdt.graph.origin import UNMARKED
+from crdt.graph.origin import IS_PERSONAL_COPY, UNMARKED
 from crdt.graph.records import Metadata, Node, has_same
 from crdt.read_model.past.large_deletions import forget_small_deletions
 from crdt.read_model.past.past_blocks import (
     MANY_ROWS,
     ChangeRow,
+    latest_rows,
     packed,
     rewrite_changes,
     rows_by_id,
@@ -49,9 +50,11 @@ IN_TRASH_SINCE: Final = (
     "(max(deleted_ms, ifnull((SELECT value FROM setting WHERE name ="
     f" '{TRASH_START}'), 0)) >= ?"
     " OR EXISTS (SELECT 1 FROM node_past WHERE node_past.node = node.id"
-    f" AND time_ms >= ?)) AND {DELETED_BY_SOMEBODY}"
+    f" AND time_ms >= ?) OR {IS_PERSONAL_COPY}) AND {DELETED_BY_SOMEBODY}"
 )
-"""SQL condition for restorable nodes that this device saw deleted since a time."""
+"""SQL condition for restorable nodes that this device saw deleted since a time, and
+for the personal copies of shared notes.
+"""
 TYPING_MS: Final = 10 * 60 * 1000
 """What a device types within this time is one change; but see `large_deletions`."""
 UNDO_REQUEST: Final = b"undo"
@@ -150,6 +153,11 @@ def fields_of(node: Node) -> FieldsBefore:
 def changes_of(connection: apsw.Connection, node: int) -> list[NodeChange]:
     """Return the changes of a node, the latest first."""
     return [_change(row) for row in rows_of_node(connection, node)]
+
+
+def latest_changes(connection: apsw.Connection, node: int) -> Iterator[NodeChange]:
+    """Yield `changes_of` lazily, so that a long history slows no write. Writer only."""
+    return map(_change, latest_rows(connection, node))
 
 
 def changes_in(connection: apsw.Connection, step: int) -> list[NodeChange]:

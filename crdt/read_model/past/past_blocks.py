@@ -10,6 +10,8 @@ once go there directly. Rules of this file:
 3. A change is joined with others or forgotten only as a row, see `thinning`.
 """
 
+import heapq
+import sys
 import zlib
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from operator import itemgetter
@@ -48,11 +50,12 @@ _END_OF_PAST: Final = (
     " 9223372036854775807)"
 )
 """SQL for one past the last change id of step ?2. A step's ids are consecutive."""
+_BLOCKS_OF_NODE: Final = (
+    f"SELECT {_BLOCK_COLUMNS} FROM past_block WHERE ?1 BETWEEN first_node AND last_node"
+)
 # One statement reads rows and blocks, as another thread may just pack some.
 _OF_NODE: Final = (
-    f"SELECT {_COLUMNS} FROM node_past WHERE node = ?1 UNION ALL"
-    f" SELECT {_BLOCK_COLUMNS} FROM past_block"
-    " WHERE ?1 BETWEEN first_node AND last_node"
+    f"SELECT {_COLUMNS} FROM node_past WHERE node = ?1 UNION ALL {_BLOCKS_OF_NODE}"
 )
 _OF_STEPS: Final = (
     f"SELECT {_COLUMNS} FROM node_past WHERE step BETWEEN ?1 AND ?2 AND id >="
@@ -91,14 +94,27 @@ def rows_of_node(connection: apsw.Connection, node: int) -> list[ChangeRow]:
     )
 
 
+def latest_rows(connection: apsw.Connection, node: int) -> Iterator[ChangeRow]:
+    """Yield the changes of a node, the latest first, and read each text only when it is
+    its turn. Only for the writer: another thread could miss changes that get packed.
+    """
+
+    def unpacked() -> Iterator[ChangeRow]:
+        query = f"SELECT {_COLUMNS} FROM node_past WHERE node = ? AND id < ?"
+        query, before = f"{query} ORDER BY id DESC LIMIT 1", sys.maxsize
+        while rows := connection.execute(query, (node, before)).fetchall():
+            (row,) = _read(connection, rows)
+            before = row[0]
+            yield row
+
+    blocks = _read(connection, connection.execute(_BLOCKS_OF_NODE, (node,)), node=node)
+    return heapq.merge(unpacked(), sorted(blocks, reverse=True), reverse=True)
+
+
 def ids_of_node(connection: apsw.Connection, node: int) -> list[int]:
     """Return the ids of the changes of a node in order, without reading its texts."""
     rows = connection.execute("SELECT id FROM node_past WHERE node = ?", (node,))
-    blocks = connection.execute(
-        f"SELECT {_BLOCK_COLUMNS} FROM past_block"
-        " WHERE ? BETWEEN first_node AND last_node",
-        (node,),
-    )
+    blocks = connection.execute(_BLOCKS_OF_NODE, (node,))
     return sorted(row[0] for row in (*rows, *_read(connection, blocks, node=node)))
 
 

@@ -1,18 +1,19 @@
 """Keeps the past of nodes within its size limit.
 
 Rules of this file:
-1. All changes of a week are kept, and can be undone. Of older ones, those of a day are
-   joined, then those of a month.
-2. If they still take more than `MAX_BYTES`, a node with many versions of its text on
-   one day loses some of those. So autosaves do not push out other nodes' versions.
-3. Only then the oldest changes go, but none of the trash.
+1. Changes are kept as long as the trash, and can be undone for a week. Of older ones,
+   those of a month are joined.
+2. Above `AMPLE_BYTES`, autosaves go whose every line is in the next version.
+3. Only `MAX_BYTES`, which protects the disk, costs a saved line. A node with many
+   versions on one day loses some first, so that it does not push out other nodes'.
+   Then the oldest changes go, but none of the trash.
 4. The past of a node with a pending erasure stays as it is.
 """
 
 import zlib
 from bisect import bisect_left
 from collections.abc import Sequence
-from typing import Final, NamedTuple
+from typing import Final, NamedTuple, cast
 
 import apsw
 import msgspec
@@ -24,6 +25,7 @@ from crdt.read_model.past.node_past import (
     MONTH_MS,
     REDOABLE_REQUEST,
     TRASH_MS,
+    TYPING_MS,
     UNDO_REQUEST,
     WEEK_MS,
     Before,
@@ -36,7 +38,10 @@ from crdt.store.base_texts import drop_unused_bases
 from crdt.store.devices import OWN_DEVICE
 from crdt.store.erasures import IS_KEPT
 
-MAX_BYTES: Final = 64 * 1024 * 1024
+AMPLE_BYTES: Final = 64 * 1024 * 1024
+MAX_BYTES: Final = 1024 * 1024 * 1024
+_SEARCHED: Final = "autosaves searched through"
+"""The setting with the id of the last change that `_drop_autosaves` has looked at."""
 _FEW_VERSIONS: Final = 8
 """Text versions per node and day above which an oversized history is thinned."""
 _BYTES_AT_ONCE: Final = 2 * 1024 * 1024
@@ -63,6 +68,7 @@ def thin(
     now_ms: int,
     most_bytes: int = MAX_BYTES,
     *,
+    ample_bytes: int = AMPLE_BYTES,
     keeps_authors: bool = False,
 ) -> bool:
     """Join some old changes, in the caller's transaction; return if more are left.
@@ -70,9 +76,8 @@ def thin(
     Joined changes count as those of the later device. With `keeps_authors`, only
     changes of the same device are joined.
     """
-    if unpack_older(connection, now_ms - WEEK_MS):
+    if unpack_older(connection, now_ms - TRASH_MS):
         return True
-    # An undo of joined changes would undo more than the last step.
     connection.execute(
         f"{_FORGET_STEPS} (SELECT max(id) FROM step WHERE time_ms < ?)",
         (now_ms - WEEK_MS,),
@@ -99,7 +104,10 @@ def thin(
         "DELETE FROM step WHERE time_ms < ? AND id < (SELECT max(id) FROM step)",
         (now_ms - MONTH_MS,),
     )
-    return _size(connection) > most_bytes and (
+    size = _size(connection)
+    if size > ample_bytes and _drop_autosaves(connection, now_ms):
+        return True
+    return size > most_bytes and (
         _thin_busiest(connection, keeps_authors=keeps_authors)
         or _drop_oldest(connection, now_ms)
     )
@@ -108,17 +116,15 @@ def thin(
 def _due(
     connection: apsw.Connection, now_ms: int, *, keeps_authors: bool
 ) -> list[tuple[int, int]]:
-    """Return id pairs of a node's consecutive old changes in the same day or month."""
-    times = now_ms - WEEK_MS, now_ms - MONTH_MS, DAY_MS, MONTH_MS
+    """Return id pairs of a node's consecutive old changes in the same month."""
     rows = connection.execute(
         "SELECT earlier, id FROM (SELECT id, time_ms,"
         " device = lag(device) OVER each AS is_same_device,"
         " lag(id) OVER each AS earlier, lag(time_ms) OVER each AS earlier_ms"
         f" FROM node_past WHERE time_ms < ?1 AND NOT {IS_KEPT}"
         " WINDOW each AS (PARTITION BY node ORDER BY id)) WHERE earlier IS NOT NULL AND"
-        " (is_same_device OR NOT ?6) AND (time_ms / ?3 = earlier_ms / ?3 OR"
-        " (time_ms < ?2 AND time_ms / ?4 = earlier_ms / ?4)) LIMIT ?5",
-        (*times, _THINNED_AT_ONCE, keeps_authors),
+        " (is_same_device OR NOT ?4) AND time_ms / ?2 = earlier_ms / ?2 LIMIT ?3",
+        (now_ms - TRASH_MS, MONTH_MS, _THINNED_AT_ONCE, keeps_authors),
     )
     taken: set[int] = set()
     pairs: list[tuple[int, int]] = []
@@ -138,6 +144,55 @@ def _size(connection: apsw.Connection) -> int:
         " FROM base_text EXCEPT SELECT max(id) FROM base_text GROUP BY node)"
     ).fetchall()
     return sum(size for (size,) in sizes)
+
+
+def _drop_autosaves(connection: apsw.Connection, now_ms: int) -> bool:
+    """Drop some short-lived versions, over a day old, whose lines the next version has.
+
+    Each version is looked at once. Returns False if none was left.
+    """
+    rows = connection.execute(
+        "SELECT id, node FROM node_past WHERE id > ifnull((SELECT value FROM setting"
+        f" WHERE name = ?), 0) AND has_text AND time_ms < ? AND NOT {IS_KEPT}"
+        " ORDER BY id LIMIT ?",
+        (_SEARCHED, now_ms - DAY_MS, _THINNED_AT_ONCE),
+    ).fetchall()
+    size, nodes = 0, set[int]()
+    for number, node in cast("list[tuple[int, int]]", rows):
+        around = connection.execute(
+            "SELECT (SELECT max(id) FROM node_past WHERE node = ?1 AND has_text AND"
+            " id < ?2), (SELECT min(id) FROM node_past WHERE node = ?1 AND has_text AND"
+            " id > ?2)",
+            (node, number),
+        ).get
+        if None not in around:
+            earlier, change, later = changes_by_id(
+                connection, (around[0], number, around[1])
+            )
+            size += len(change.before.text or "")
+            if _is_autosave(earlier, change, later.before.text or ""):
+                ids = ids_of_node(connection, node)
+                is_next = ids[bisect_left(ids, number) - 1] == earlier.id
+                _drop_text(connection, earlier, change, is_next=is_next)
+                if change.device == OWN_DEVICE:
+                    _forget_steps(connection, change.step)
+                nodes.add(node)
+        query = "INSERT OR REPLACE INTO setting (name, value) VALUES (?, ?)"
+        connection.execute(query, (_SEARCHED, number))
+        if size >= _BYTES_AT_ONCE:
+            break
+    for node in nodes:
+        drop_unused_bases(connection, node)
+    return bool(rows)
+
+
+def _is_autosave(earlier: NodeChange, change: NodeChange, after: str) -> bool:
+    """Whether a device soon went on writing a text, and `after` has all its lines."""
+    lines = {*(change.before.text or "").splitlines()}.difference(after.splitlines())
+    is_soon = change.time_ms - earlier.time_ms < TYPING_MS
+    return (
+        is_soon and earlier.device == change.device and all(e in after for e in lines)
+    )
 
 
 def _thin_busiest(connection: apsw.Connection, *, keeps_authors: bool) -> bool:

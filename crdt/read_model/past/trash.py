@@ -1,10 +1,12 @@
 """Says how long nodes stay in the trash, and which have expired."""
 
+import json
+from collections.abc import Sequence
 from typing import Final
 
 import apsw
 
-from crdt.graph.origin import NOT_ERASED, NOT_SET_ASIDE
+from crdt.graph.origin import IS_PERSONAL_COPY, NOT_ERASED, NOT_SET_ASIDE
 from crdt.graph.records import Node
 from crdt.graph.schema import MAX_TIME_MS
 from crdt.index.graph_index import TRASHED
@@ -53,11 +55,12 @@ def expiry_ms(connection: apsw.Connection, number: int, deleted_ms: int) -> int:
 
 
 def expired_nodes(
-    connection: apsw.Connection, before_ms: int, limit: int
+    connection: apsw.Connection, before_ms: int, limit: int, ended: Sequence[str]
 ) -> list[Node]:
     """Return nodes that this device has had in the trash since before a time.
 
-    Other devices have acknowledged their last change.
+    Other devices have acknowledged their last change. The personal copy of a shared
+    note is among them only if `ended` has its key.
     """
     start_ms = trash_start_ms(connection)
     if start_ms is None or start_ms >= before_ms:
@@ -66,15 +69,20 @@ def expired_nodes(
         f"SELECT {NODE_COLUMNS} FROM node WHERE {_HAS_CONTENT} AND updated_ms < ?1"
         " AND deleted_ms < ?1 AND id NOT IN (SELECT node FROM node_change)"
         " AND NOT EXISTS (SELECT 1 FROM node_past WHERE node = node.id AND"
-        " time_ms >= ?1) LIMIT ?2",
-        (before_ms, limit),
+        f" time_ms >= ?1) AND (NOT {IS_PERSONAL_COPY} OR"
+        " key IN (SELECT value FROM json_each(?3))) LIMIT ?2",
+        (before_ms, limit, json.dumps(ended)),
     )
     return [to_node(row) for row in rows]
 
 
 def trashed_nodes(connection: apsw.Connection) -> list[tuple[str, str]]:
-    """Return key and label of all that is in the trash, also if it is not listed."""
-    rows = connection.execute(f"SELECT key, label FROM node WHERE {_HAS_CONTENT}")
+    """Return key and label of what emptying the trash erases: all that is in it, also
+    unlisted, except the personal copies of shared notes.
+    """
+    rows = connection.execute(
+        f"SELECT key, label FROM node WHERE {_HAS_CONTENT} AND NOT {IS_PERSONAL_COPY}"
+    )
     return [(key, label) for key, label in rows]
 
 

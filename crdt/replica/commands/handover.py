@@ -31,7 +31,7 @@ from crdt.graph.schema import TOMBSTONE, Entries
 from crdt.ids import NodeKey
 from crdt.merging.results import MergedText
 from crdt.merging.text_merge import without_repeats
-from crdt.read_model.past.node_past import FieldsBefore, changes_of
+from crdt.read_model.past.node_past import FieldsBefore, latest_changes
 from crdt.replica.commands.text_merging import (
     checked_merge,
     checked_versions,
@@ -175,7 +175,7 @@ def former_states(batch: WriteBatch, number: int) -> Iterator[FieldsAndText]:
         return
     fields, text = _fields(node), batch.text(number)
     yield fields, text
-    for change in changes_of(batch.connection, number):
+    for change in latest_changes(batch.connection, number):
         before = change.before
         fields = fields if before.fields is None else _fields(before.fields)
         text = text if before.text is None else before.text

@@ -36,6 +36,7 @@ from crdt.graph.origin import (
     as_used,
     forwarded_from,
     is_erased,
+    is_personal_copy,
     is_unused,
     origin_of,
     program_metadata,
@@ -185,7 +186,8 @@ def restore_node(batch: WriteBatch, command: RestoreNode | Revive) -> Outcome:
     if isinstance(command, Revive):
         revive(batch, number, before)
         return Outcome(before.key)
-    if batch.now_ms > expiry_ms(batch.connection, number, before.deleted_ms):
+    is_late = batch.now_ms > expiry_ms(batch.connection, number, before.deleted_ms)
+    if is_late and not is_personal_copy(before):
         message = Message(
             "trash.expired",
             "The note '{key}' was deleted more than 30 days ago.",

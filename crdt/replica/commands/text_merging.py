@@ -17,7 +17,7 @@ from crdt.graph.limits import check_body
 from crdt.merging.results import MergedText
 from crdt.merging.text_merge import merge_texts
 from crdt.merging.unknown_base import both_versions, merge_new_notes
-from crdt.read_model.past.node_past import changes_of
+from crdt.read_model.past.node_past import latest_changes
 from crdt.store.sources.given_items import source_hash
 from fractality_client.messages import Message
 
@@ -152,7 +152,7 @@ def forget_given_text(
 
 def _find(connection: apsw.Connection, number: int, tag: str) -> str | None:
     """Return the earlier body with the hash `tag` from a node's history, or None."""
-    for change in changes_of(connection, number):
+    for change in latest_changes(connection, number):
         text = change.before.text
         if text is not None and text_tag(text) == tag:
             return text

@@ -141,13 +141,16 @@ class Erasures:
         with store_errors():
             return search_shards(self._writer, now_ms)
 
-    def empty_trash(self, before_ms: int, now_ms: int) -> bool:
+    def empty_trash(
+        self, before_ms: int, now_ms: int, ended: Sequence[str] = ()
+    ) -> bool:
         """Erase some nodes that are in the trash since before a time.
 
-        Returns whether there were any.
+        `ended` are the personal copies of shared notes that no longer exist; other
+        copies stay. Returns whether there were any.
         """
         with store_errors():
-            nodes = expired_nodes(self._connection, before_ms, AT_ONCE)
+            nodes = expired_nodes(self._connection, before_ms, AT_ONCE, ended)
         if nodes:
             self._erase(nodes, ErasureKind.EXPIRED, now_ms)
         return bool(nodes)

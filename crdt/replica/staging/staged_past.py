@@ -19,12 +19,12 @@ from crdt.read_model.past.node_past import (
     EdgeBefore,
     FieldsBefore,
     NodeChange,
-    changes_of,
     edge_made_in,
     fields_of,
     first_new_node,
     is_typing_on,
     last_text,
+    latest_changes,
     write_change,
     write_plain,
     write_step,
@@ -169,7 +169,7 @@ class StagedPast(msgspec.Struct, eq=False):
             replaced = step.nodes.get(number)
             if replaced is not None and replaced.fields is not None:
                 yield step.device, replaced.fields
-        for change in changes_of(self.connection, number):
+        for change in latest_changes(self.connection, number):
             if change.before.fields is not None:
                 yield change.device, change.before.fields
 
@@ -187,7 +187,7 @@ class StagedPast(msgspec.Struct, eq=False):
         for step in reversed(self._steps):
             if source in step.nodes and name in step.nodes[source].edges:
                 return step.device
-        for change in changes_of(self.connection, source):
+        for change in latest_changes(self.connection, source):
             if name in {(each.type, each.target) for each in change.before.edges}:
                 return change.device
         return edge_made_in(self.connection, number)

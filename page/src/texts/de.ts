@@ -2970,7 +2970,7 @@ export const messages: MessageTable = {
   "remnant.old_store": "Der frühere Datenbestand in {name} enthält es. Lösche ihn, wenn du ihn nicht brauchst.",
   "remnant.other_space": "Es wurde in {name} verschoben, und die Kopie dort bleibt. Lösche auch sie endgültig.",
   "remnant.outside": "Der Schlüssel der Notiz und der Name ihrer Datei bleiben, ebenso Exporte, deine eigenen Sicherungen, Dateien im Cache eines Browsers und was du in Kreisen gepostet hast. War es ein Passwort, ändere es trotzdem.",
-  "remnant.personal_trash": "Wurde es aus deinem persönlichen Bereich hierher verschoben, liegt es dort 30 Tage im Papierkorb. Lösche es auch dort endgültig.",
+  "remnant.personal_trash": "Wurde es aus deinem persönlichen Bereich hierher verschoben, liegt es dort vielleicht noch im Papierkorb. Lösche es auch dort endgültig.",
   "remnant.relay": "Das Relay {name} hat noch eine verschlüsselte Kopie.",
   "remnant.shared_folder": "Der Transferordner {name} hat noch eine verschlüsselte Kopie.",
   "remnant.shared_trash": "Wurde es aus {name} hierher verschoben, liegt es dort 30 Tage für alle Mitglieder im Papierkorb. Lösche es auch dort endgültig.",

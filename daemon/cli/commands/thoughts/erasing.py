@@ -22,7 +22,7 @@ _WAITS = {
 @click.command(short_help="Permanently erase a note, its history or the trash.")
 @click.argument("keys", metavar="[KEY]...", nargs=-1, type=UNAMBIGUOUS_KEY)
 @click.option("--versions", is_flag=True, help="Erase only the earlier versions.")
-@click.option("--trash", is_flag=True, help="Erase everything in the trash.")
+@click.option("--trash", is_flag=True, help="Erase all deleted notes.")
 @click.option("--only", is_flag=True, help="Keep attachments and other versions.")
 @click.option("--withdraw", is_flag=True, help="Also withdraw their posts in circles.")
 @click.option("--yes", is_flag=True, help="Do not ask for confirmation.")

@@ -50,7 +50,12 @@ from crdt.ids import NodeKey
 from crdt.merging.stored_fronts import front_of
 from crdt.read_model.graph_view import any_node, body_text, visible_node
 from crdt.read_model.origins import item_key
-from crdt.read_model.past.node_past import Before, NodeChange, changes_of
+from crdt.read_model.past.node_past import (
+    Before,
+    NodeChange,
+    changes_of,
+    latest_changes,
+)
 from crdt.replica.replica import Replica
 from crdt.store.devices import OWN_DEVICE
 from crdt.store.sources.notes_folders import (
@@ -303,7 +308,10 @@ def _changes(replica: Replica, key: NodeKey) -> Iterator[tuple[Before, int, int]
     and stands for the node's present state.
     """
     yield Before(), OWN_DEVICE, 0
-    yield from ((e.before, e.device, e.time_ms) for e in _past(replica, key))
+    number = replica.index.keys.number(key)
+    changes = replica.read_store(partial(latest_changes, node=number))
+    while each := replica.read_store(lambda _: next(changes, None)):
+        yield each.before, each.device, each.time_ms
 
 
 def _versions(node: Node, past: Iterable[NodeChange]) -> Iterator[Node]:

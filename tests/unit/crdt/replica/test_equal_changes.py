@@ -386,7 +386,7 @@ def test_a_file_keeps_what_was_written_long_before() -> None:
             command = PutBody(KEY, text, source="/notes/t.md")
             device.replica.apply([command], device.now_ms)
         put(device, "One here.\nTwo.\n")
-        device.now_ms += 9 * DAY_MS
+        device.now_ms += 39 * DAY_MS
         while device.replica.maintenance.thin_past(device.now_ms):
             pass
 

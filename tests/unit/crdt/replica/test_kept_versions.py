@@ -5,8 +5,9 @@ import random
 import pytest
 
 from crdt.graph.commands import EditBody, PatchNode, PutBody, PutNode, Undo, text_tag
+from crdt.read_model.past import past_blocks
 from crdt.read_model.past.large_deletions import LARGE_DELETION
-from crdt.read_model.past.node_past import changes_of, replaced_since
+from crdt.read_model.past.node_past import DAY_MS, changes_of, replaced_since
 from crdt.read_model.past.thinning import thin
 from crdt.read_model.past.undo_plan import StoredGraph, plan_undo
 from crdt.replica.erasing.erasures import ScrubState
@@ -130,6 +131,47 @@ def test_erasing_reaches_the_last_small_deletion(kind):
         while device.replica.erasures.step(device.now_ms) is not ScrubState.IDLE:
             pass
         assert in_device(device, "zzqquince") == set()
+
+
+@pytest.mark.parametrize("ample_bytes", [0, 10**9])
+@pytest.mark.parametrize("seed", range(4))
+def test_each_saved_line_lasts_as_long_as_the_trash(seed, ample_bytes):
+    """A large history loses only autosaves whose lines a later version has."""
+    roll, lines, saved = random.Random(seed), [""], set()
+    with running(1) as (device,):
+        do(device, PutNode("note", "note"))
+        for _ in range(100):
+            if roll.random() < 0.1 and len(lines) > 1:
+                del lines[roll.randrange(len(lines))]
+            elif roll.random() < 0.3:
+                lines.append("")
+            lines[-1] += words(roll, 1)
+            do(device, PutBody("note", "\n".join(lines)))
+            saved.update(lines)
+            device.now_ms += 2000
+        device.now_ms += 29 * DAY_MS
+        while thin(device.database.writer, device.now_ms, ample_bytes=ample_bytes):
+            pass
+        left = versions(device, "note")
+        kept = "\n".join([*left, text_of(device, "note")])
+        assert [each for each in saved if each not in kept] == []
+        assert len(left) == 99 if ample_bytes else len(left) < 25
+
+
+def test_a_save_reads_only_the_versions_that_it_needs(monkeypatch):
+    """Its base is found without reading the older history."""
+    with running(1) as (device,):
+        texts = ["A line.\n" * count for count in range(50, 150)]
+        do(device, PutNode("note", "note"))
+        for text in texts:
+            do(device, PutBody("note", text))
+        read, decompress = [], past_blocks.decompress
+        monkeypatch.setattr(
+            past_blocks, "decompress", lambda *e: read.append(e) or decompress(*e)
+        )
+        do(device, PutBody("note", "New\n" + texts[-3], base=text_tag(texts[-3])))
+        assert text_of(device, "note") == "New\n" + texts[-1]
+        assert 0 < len(read) < 5
 
 
 @pytest.mark.parametrize("seed", range(12))

@@ -256,7 +256,7 @@ def test_old_changes_keep_their_authors():
         for author, taker, new in (writer, admin, "one"), (admin, writer, "two"):
             do(author, PutBody("a", new))
             sync(author, taker)
-        while admin.replica.maintenance.thin_past(admin.now_ms + 10 * DAY_MS):
+        while admin.replica.maintenance.thin_past(admin.now_ms + 40 * DAY_MS):
             pass
         assert versions(admin, "a") == [("local", "one"), (writer.identity.device, "")]
 

@@ -22,7 +22,7 @@ from crdt.graph.commands import (
     Undo,
 )
 from crdt.read_model.past.history import read_version
-from crdt.read_model.past.node_past import DAY_MS, WEEK_MS, NodeChange, changes_of
+from crdt.read_model.past.node_past import DAY_MS, TRASH_MS, NodeChange, changes_of
 from crdt.read_model.past.thinning import thin
 from crdt.replica.backup import open_backup
 from crdt.replica.restore import create_store_from_backup
@@ -278,7 +278,7 @@ def test_the_oldest_changes_go_first(
 
 
 def test_old_changes_are_joined_though_they_were_packed(folder: Path) -> None:
-    """After a week, a store that was tidied has the same past as one that was not."""
+    """After a month, a store that was tidied has the same past as one that was not."""
     tidied = Device(folder / "tidied", members=(identity(0),))
     other = Device(folder / "other", members=(identity(0),))
     found = []
@@ -288,7 +288,7 @@ def test_old_changes_are_joined_though_they_were_packed(folder: Path) -> None:
             if device is tidied:
                 tidy(device)
                 assert rows(device, "past_block") > 3
-            while replica.maintenance.thin_past(device.now_ms + WEEK_MS + DAY_MS):
+            while replica.maintenance.thin_past(device.now_ms + TRASH_MS + DAY_MS):
                 pass
             assert rows(device, "past_block") == 0
             found.append(past(device))

@@ -291,7 +291,7 @@ def test_an_edit_after_a_long_pause_can_be_undone() -> None:
 
 
 def test_what_is_older_than_a_week_is_not_undone() -> None:
-    """The changes of such a day are one: an undo would take back all of them."""
+    """Its history still has the version."""
     with running(1) as (device,):
         write(device, PutNode("a", "a"), PutBody("a", "One."))
         write(device, PutBody("a", "One. Two."))
@@ -490,12 +490,12 @@ def test_a_version_comes_back_whole() -> None:
         assert isinstance(outcome, NotFoundError)
 
 
-@pytest.mark.parametrize(("age_ms", "left"), [(0, 20), (WEEK_MS + DAY_MS, 2)])
+@pytest.mark.parametrize(("age_ms", "left"), [(27 * DAY_MS, 20), (31 * DAY_MS, 1)])
 def test_old_changes_are_joined(age_ms: int, left: int) -> None:
-    """All changes of a week stay; of older ones, one for each day and node."""
+    """All changes of 30 days stay; of older ones, one for each month and node."""
     with running(1) as (device,):
         write(device, PutNode("a", "0"))
-        device.now_ms -= device.now_ms % DAY_MS
+        device.now_ms += -device.now_ms % (30 * DAY_MS)
         for day in range(2):
             for each in range(10):
                 write(device, PatchNode("a", label=f"{day} {each}"))
