@@ -39,6 +39,7 @@ setattrlist(2) takes no length.
 _NOT_THROUGH_LINK: Final = 1
 """`FSOPT_NOFOLLOW`."""
 _IPPROTO_TCP, _TCP_NOTSENT_LOWAT = 6, 0x201
+_LSOF: Final = "/usr/sbin/lsof"
 _OPEN_FILES: Final = 10_240
 """`OPEN_MAX`; a program starts with 256."""
 _HANDLERS: Final = (
@@ -107,8 +108,10 @@ def copy_attributes(source: str, target: str) -> None:
         ctypes.CDLL(None).copyfile(*paths, None, _COPY_ATTRIBUTES)
 
 
-def is_held(file: Path) -> bool:  # macOS has no leases
-    return False
+def is_held(file: Path) -> bool:
+    # macOS has no leases. The field `a` is the access mode: r, w, or u for both.
+    listed = _output(_LSOF, "-w", "-F", "a", "--", os.path.realpath(file))
+    return not {"aw", "au"}.isdisjoint(listed.split())
 
 
 def write_back(file: int) -> None:  # no call does this for one disk

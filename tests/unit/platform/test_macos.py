@@ -3,6 +3,7 @@
 import ctypes
 import errno
 import os
+import shutil
 import struct
 from pathlib import Path
 
@@ -12,6 +13,7 @@ from daemon.notes.folders.disk import flush_group
 from daemon.sync.connections.calling import Dialler
 from fractality_client import platform
 from tests.support.links.known_devices import HIGHER, LOWER, ROSTER
+from tests.support.runs.requirements import require
 from transport.addresses import Address
 from transport.dialing import endpoint
 from transport.dialing.policy import DialStep
@@ -43,6 +45,18 @@ def test_a_flush_reaches_the_drive(monkeypatch, fault, calls) -> None:
     else:
         macos.flush(0)
         assert made == calls
+
+
+@pytest.mark.parametrize(("mode", "is_held"), [("a", True), ("r+", True), ("r", False)])
+def test_only_a_writer_holds_a_file(monkeypatch, tmp_path, mode, is_held) -> None:
+    """The lsof of the present system stands in for that of macOS."""
+    require("lsof")
+    monkeypatch.setattr(macos, "_LSOF", shutil.which("lsof"))
+    (file := tmp_path / "-Kiln ä.md").touch()
+
+    with file.open(mode):
+        assert macos.is_held(file) == is_held
+    assert not macos.is_held(file)
 
 
 def test_an_existing_home_stays_where_it_is(monkeypatch, tmp_path: Path) -> None:
