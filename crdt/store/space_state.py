@@ -52,6 +52,16 @@ class PendingMove(msgspec.Struct, omit_defaults=True):
     """
 
 
+class BegunMove(msgspec.Struct, frozen=True, array_like=True):
+    """A note that is being copied to another space, before it goes to the trash."""
+
+    source: str
+    target: str
+    key: str
+    created_ms: int
+    """The note's creation time, which its copy keeps."""
+
+
 class LocalSpaces(msgspec.Struct, omit_defaults=True):
     """The local state of all shared spaces, kept in the personal store."""
 
@@ -66,6 +76,7 @@ class LocalSpaces(msgspec.Struct, omit_defaults=True):
     relays: dict[DeviceId, str] = {}
     """The address with the access code of each relay that was added here."""
     moves: list[PendingMove] = []
+    begun_moves: set[BegunMove] = set()
 
     def __repr__(self) -> str:
         return "LocalSpaces(…)"

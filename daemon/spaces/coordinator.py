@@ -28,6 +28,7 @@ from daemon.spaces.following import (
     take_welcome,
     wants_to_follow,
 )
+from daemon.spaces.half_moves import half_moved
 from daemon.spaces.installing import install_device
 from daemon.spaces.membership_report import membership_attention
 from daemon.spaces.open_space import (
@@ -161,6 +162,7 @@ class SpaceCoordinator(MeshListener):
         person = self.person
         found = await stray_folders(person, person.personal)
         found += (*self._reported.get(PERSONAL, ()), *self._stayed)
+        found += await half_moved(person)
         if any(each.notes_folders.paths for each in person.spaces.opened):
             found += await self._folders.left_behind(person.personal)
         return found

@@ -40,7 +40,9 @@ NO_KEYS = """{
 PAIRED_AT_ONCE = """{
     const parse = JSON.parse;
     const paired = { state: "paired", secret: btoa("s".repeat(32)) };
-    JSON.parse = (text) => (text.includes('"asking"') ? paired : parse(text));
+    JSON.parse = (text) =>
+        (text.includes('"asking"')
+        ? { ...paired, protocol: parse(text).protocol } : parse(text));
 }"""
 LOCAL_NETWORK_CHECKS = "--enable-features=LocalNetworkAccessChecksWebRTC"
 ANSWER_IS_PENDING = """{

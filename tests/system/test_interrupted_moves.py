@@ -8,8 +8,9 @@ import pytest
 
 from daemon.formats.folder_marker import MARKER_FILE
 from fractality_client import platform
-from tests.support.daemons.daemons import node_path, wait_until
+from tests.support.daemons.daemons import Daemon, environment, node_path, wait_until
 from tests.support.daemons.device_groups import start
+from tests.support.daemons.failing_program import PROGRAM as FAILING
 from tests.support.daemons.households import (
     codes,
     files_of,
@@ -90,6 +91,25 @@ def test_embeds_that_had_to_wait_are_updated_after_a_kill(shared):
     start(ada)
     wait_until(lambda: files_of(ada)["Archive/Roof.md"] == MOVED)
     wait_calm(ada)
+
+
+def test_a_note_that_a_kill_leaves_in_both_spaces_is_named(shared):
+    """The notice outlasts a restart, and ends with one of the two."""
+    ada, space = shared
+    assert ada.stop() == 0
+    failing = environment(FAILING="daemon.api.graph.space_moves._trash")
+    dying = start(Daemon(ada.home, variables=failing, program=FAILING, is_forked=False))
+    try:
+        dying.api.put_node("plan", "A plan")
+        moved = dying.api.request("POST", "/v1/nodes/plan/move", {"to": space})
+        assert moved.status == 500
+    finally:
+        dying.kill()
+
+    start(ada)
+    wait_until(lambda: "move.in_both_spaces" in codes(ada))
+    assert ada.api.request("DELETE", "/v1/nodes/plan").status < 300
+    assert "move.in_both_spaces" not in codes(ada)
 
 
 def test_a_move_that_fails_halfway_names_what_stayed(shared):

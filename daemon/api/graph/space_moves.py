@@ -7,7 +7,7 @@ Rules of this file:
    The topics of its mind map cross in the same way, with the edges among them. So do
    its open conflicts and conflict copies, without the devices that wrote them.
 2. The copy is durable before the original goes to the trash, and an original that was
-   changed meanwhile stays.
+   changed meanwhile stays. The move is recorded first, so a kill in between is shown.
 3. The copy gets keys that the target has never used, not even in its trash.
 4. A shared space does not keep the attachments that only the note used.
 """
@@ -55,6 +55,7 @@ from crdt.read_model.rows import read_edges
 from crdt.replica.replica import Replica
 from crdt.store.database import Connection
 from crdt.store.sources.departures import write_departure
+from crdt.store.space_state import BegunMove
 from daemon.access.programs import NotGrantedError
 from daemon.api.graph.batch import REQUEST_BYTES
 from daemon.api.graph.vaults import update_personal_links, vault_links
@@ -149,6 +150,9 @@ async def move_to_space(call: Call, body: MoveTarget) -> web.Response:
         vault = vault_links(call)
         before = await vault.file(source.space, found.notes[0].node) if vault else None
         folder = _source_beside(vault, before, target) if vault and before else None
+        begun = BegunMove(source.space, body.to, key, found.notes[0].node.created_ms)
+        async with source.coordinator.changing() as person:
+            person.state.begun_moves.add(begun)
         keys = await target.owner.run(
             lambda e: _write(e, found, copies, target.wall_ms(), request, source=folder)
         )
@@ -157,11 +161,22 @@ async def move_to_space(call: Call, body: MoveTarget) -> web.Response:
         for note in found.notes:
             new, text = keys[note.node.key], f"{note.node.label}\n{note.text}"
             await target.wikilinks.link_new(new, text, request, placeholders=False)
-    to = "" if source.is_shared else body.to
     successor = NoteRef.of(body.to if target.is_shared else PERSONAL, copy)
+    await _trash_original(source, found, begun, successor)
+    if vault and before and after and before.part.vault == after.part.vault:
+        from daemon.notes.link_tracking.vault_moves import MovedFile  # slow to load
+
+        await update_personal_links(call, vault, [MovedFile(before, after)])
+    return json_response(msgspec.structs.replace(moved, key=keys[key]))
+
+
+async def _trash_original(
+    source: Service, copied: _Map, move: BegunMove, successor: NoteRef
+) -> None:
+    to = "" if source.is_shared else move.target
     try:
         await source.owner.run(
-            lambda e: _trash(e, found, to, successor, source.wall_ms())
+            lambda e: _trash(e, copied, to, successor, source.wall_ms())
         )
     except StoreError as error:
         message = Message(
@@ -171,11 +186,8 @@ async def move_to_space(call: Call, body: MoveTarget) -> web.Response:
             reason=message_of(error),
         )
         raise ConflictError(message) from error
-    if vault and before and after and before.part.vault == after.part.vault:
-        from daemon.notes.link_tracking.vault_moves import MovedFile  # slow to load
-
-        await update_personal_links(call, vault, [MovedFile(before, after)])
-    return json_response(msgspec.structs.replace(moved, key=keys[key]))
+    source.coordinator.person.state.begun_moves.discard(move)
+    source.coordinator.check_now()  # it stores that
 
 
 def _source_beside(

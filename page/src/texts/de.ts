@@ -2681,6 +2681,8 @@ export const messages: MessageTable = {
   "model.unloadable": "Das Modell lässt sich nicht laden: Sein Ordner ist beschädigt oder hat ein unbekanntes Format. Ersetze ihn durch eine vollständige Kopie, oder entferne die Einstellung „model“.",
   "move.attachment_absent": "Der Anhang „{name}“ ist nicht auf diesem Gerät, und kein verbundenes Gerät hat ihn. Nichts wurde verschoben.",
   "move.changed_meanwhile": "Die Notiz wurde kopiert, aber hier inzwischen geändert. Deshalb bleibt das Original, und beide Bereiche haben die Notiz jetzt.",
+  "move.in_both_spaces": "das Verschieben nach {space} wurde unterbrochen, darum haben beide Bereiche die Notiz",
+  "move.in_both_spaces.fix": "Lösche eine der beiden.",
   "move.interrupted": "Sie wurden nach einer Unterbrechung geändert.",
   "move.not_copied": "Nicht alle eingebetteten Anhänge ließen sich kopieren. Deshalb wurde keine Notiz verschoben oder neu geteilt. {reason}",
   "move.not_relinked": "die Dateien sind an ihrem Platz, aber die Einbettungen in {count} davon, etwa in {name}, werden erst später angepasst. {reason}",
