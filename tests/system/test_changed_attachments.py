@@ -67,13 +67,13 @@ def test_saves_cost_their_changes(two):
     assert desk.api.request("GET", path).content == versions[-1]
     wait_until(lambda: max(map(stored_bytes, two)) < 3.2 * len(BOOK))
     history = f"{node_path('book')}/history"
-    gone = [False, False, True, True, True, True, False]
+    gone = [False, True, True, True, True, False, False]
     wait_until(lambda: [e["gone"] for e in desk.api.get(history)["items"]] == gone)
     changes = [f"{history}/{e['id']}/restore" for e in desk.api.get(history)["items"]]
     refused = desk.api.request("POST", changes[2])
     assert (refused.status, "not kept" in refused.document["detail"]) == (404, True)
-    assert desk.api.request("POST", changes[1]).status == 200
-    wait_for(laptop, versions[-3])
+    assert desk.api.request("POST", changes[5]).status == 200
+    wait_for(laptop, BOOK)
 
 
 def test_kills_while_a_changed_file_arrives(two):
