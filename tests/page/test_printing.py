@@ -184,6 +184,24 @@ def test_a_saved_note_stands_alone(
     assert barriers(reader) == ["html-has-lang: ['html']"]
 
 
+def test_no_comment_is_printed_or_saved(browser, notes, tmp_path):
+    put_note(notes, "terms", "By May. %%secret%%\n\n<!-- secret -->\n\nIn cash.")
+    put_note(
+        notes, "offer", "We ask 900. %%![[Part]]%%\n\n%%\nsecret\n%%\n\n![[terms]]"
+    )
+    with signed_in(browser, notes) as page:
+        open_note(page, notes, "offer")
+        html = saved(page, "Save as HTML", tmp_path).read_text("utf-8")
+        page.evaluate("dispatchEvent(new Event('beforeprint'))")
+        printed = page.locator(".printed article").text_content()
+
+    for text in (html, printed):
+        assert "We ask 900." in text
+        assert "secret" not in text
+        assert "Of oak" not in text
+    assert "In cash." in html
+
+
 def test_html_has_the_blocks_and_words_of_markdown_it(
     browser: Browser, notes: Api, reader: Page, tmp_path: Path
 ) -> None:

@@ -7,6 +7,7 @@ import { isDendron } from "../dendron.ts";
 import type { Embed } from "../preview/addresses.ts";
 import { DEEPEST, labelOf } from "../preview/embedded.ts";
 import { propertiesOf, writtenOf } from "../property_values.ts";
+import { withoutComments } from "./comments.ts";
 import type { Embeds } from "./embeds.ts";
 import { type Part, partsOfText } from "./parts.ts";
 
@@ -35,7 +36,8 @@ export function articleOf(node: VaultNode, text: string, embeds: Embeds): HTMLEl
 }
 
 function textOf(node: VaultNode, text: string, context: Context): Node {
-  return filled(new DocumentFragment(), partsOfText(text, nameOf(node), isDendron(node)), context);
+  const parts = partsOfText(withoutComments(text), nameOf(node), isDendron(node));
+  return filled(new DocumentFragment(), parts, context);
 }
 
 function filled<T extends ParentNode>(parent: T, parts: readonly Part[], context: Context): T {
