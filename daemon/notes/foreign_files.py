@@ -53,6 +53,8 @@ _UNFINISHED: Final = (
     *("~", ".tmp", ".part", ".partial", ".crdownload", ".download", ".crswap"),
     *("___jb_tmp___", "___jb_old___", "___jb_bak___"),
 )
+_TEMPORARY: Final = re.compile(r"\.tmp\.\d+\.[0-9a-f]+$")
+"""`NAME.tmp.PID.HEX`, which editors and coding agents write before they rename it."""
 _FOLDER_VIEWS: Final = frozenset(
     {".ds_store", "icon\r", "desktop.ini"}
     | {"thumbs.db", "thumbs.db:encryptable", "ehthumbs.db", "ehthumbs_vista.db"}
@@ -87,6 +89,7 @@ def is_unfinished(path: str) -> bool:
     return (
         name.lower().endswith(_UNFINISHED)
         or name.startswith("~$")
+        or _TEMPORARY.search(name) is not None
         or name.endswith(cloud_files.PLACEHOLDER_SUFFIXES)
         or ("logseq/" in path and _BACKUP.search(path) is not None)
     )

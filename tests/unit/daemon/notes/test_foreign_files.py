@@ -30,6 +30,8 @@ OTHERS = [
     "vault/logseq/version-files/local/pages/Weir.md",
     "tea.md~",
     "tea.md___jb_tmp___",
+    "tea.md.tmp.4711.9f3a61c2d0b4",
+    "tea.md.tmp.4711.1767225600000",
     "film.mp4.part",
 ]
 OWN = [
@@ -39,6 +41,7 @@ OWN = [
     "merge.conflict.md",
     "my-laptop-settings.md",
     "tea 2.md",
+    "tea.tmp.2026.md",
     "bak/tea.md",
     "logseq/config.edn",
 ]
