@@ -67,6 +67,7 @@ _RESTORE: Final = (
     "The database in {home} is damaged.\nRestore its automatic backup in your browser:"
     " {address}\n\nWithout a browser, press Ctrl-C and run 'fractality restore'."
 )
+_PHRASE_PUT_OFF: Final = "Write down your recovery phrase: fractality words --show"
 _INVITATION: Final = (
     "There is no device in {home} yet.\nSet one up in your browser:"
     " {address}\n\nWithout a browser, press Enter to create a new identity with this"
@@ -114,9 +115,11 @@ def make_device(
         first = run_measured(choose_in_browser(home, config))
         if first.ending is not FirstRunEnd.TYPED:
             return first
-    made = initialise(home, None, None, ask_passphrase)
+    is_logged = not sys.stdout.isatty()
+    made = initialise(home, None, None, ask_passphrase, keeps_words=is_logged)
+    phrase = _PHRASE_PUT_OFF if is_logged else words_shown(made.words)
     sys.stdout.write(
-        f"Created a new identity and device.\n\n{words_shown(made.words)}\nTo check"
+        f"Created a new identity and device.\n\n{phrase}\nTo check"
         " what you wrote down: fractality words --check\nFor daily backups on"
         " another disk: fractality backup --schedule FOLDER\n\n"
     )

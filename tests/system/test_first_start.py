@@ -36,8 +36,8 @@ def test_the_words_do_not_go_into_the_journal(tmp_path: Path) -> None:
     assert not has_store(home)
 
 
-def test_the_first_start_shows_words_that_can_be_checked(tmp_path: Path) -> None:
-    """They stand in a numbered grid; what was written down is told right from wrong."""
+def test_an_unattended_first_start_keeps_the_words_out_of_its_log(tmp_path):
+    """They are shown on request; what was written down is told right from wrong."""
     command = [str(PROGRAM), "--home", str(tmp_path / "home")]
 
     def check(words: list[str]) -> int:
@@ -64,10 +64,15 @@ def test_the_first_start_shows_words_that_can_be_checked(tmp_path: Path) -> None
             line = daemon.stdout.readline()
             assert line, said
             said += line
-        words = re.findall(r"^ .*$", said, re.MULTILINE)
+        shown = subprocess.check_output(
+            [*command, "words", "--show"], text=True, env=environment(), timeout=60
+        )
+        words = re.findall(r"^ .*$", shown, re.MULTILINE)
         numbered = re.findall(r"(\d+) ([a-z]+)", "\n".join(words))
         assert [int(number) for number, _ in numbered] == list(range(1, 25))
         right = [word for _, word in numbered]
+        assert "fractality words --show" in said
+        assert not any(f"{number} {word}" in said for number, word in numbered)
         of_others = ["abandon"] * 23 + ["art"]
         assert [check(each) for each in (right, of_others, right[:-1])] == [0, 4, 2]
         daemon.terminate()

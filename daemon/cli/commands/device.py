@@ -258,7 +258,7 @@ def run(session: Session, /, *, no_discovery: bool, **flags: object) -> None:
     """Run the daemon of this home until Ctrl-C.
 
     If the home is empty, setup opens in your browser. Without a terminal, a new
-    identity is created immediately, as with 'fractality init'.
+    identity is created immediately; 'fractality words --show' gives its phrase.
 
     Port 0 selects any free port. The file run.json in the home lists the ports in use.
     """
