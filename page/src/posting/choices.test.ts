@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { idOf, isTicked, itemOf, rowsWith } from "./choices.ts";
+import { idOf, isTicked, itemOf, rowsWith, withInheritedTicks } from "./choices.ts";
 
 const row = {
   key: "Book",
@@ -32,4 +32,17 @@ test("a tick replaces the first one, unless the title cannot be posted", () => {
   assert.equal(isTicked({ ...row, reason: "repeated" }, choices), true);
   assert.equal(isTicked({ ...row, reason: "too_long" }, choices), false);
   assert.deepEqual(rowsWith(choices.ticks, true), [{ key: "Book", heading: "Hash indexes" }]);
+});
+
+test("what is unticked stays so when the preview changes between notes and headings", () => {
+  const note = { ...row, heading: null };
+  const other = { ...row, key: "Other" };
+  for (const [unticked, heir] of [
+    [note, row],
+    [row, note],
+  ]) {
+    const before = { ticks: new Map([[idOf(unticked), false]]), edits: new Map() };
+    const after = withInheritedTicks(before, [heir, other]);
+    assert.deepEqual([isTicked(heir, after), isTicked(other, after)], [false, true]);
+  }
 });

@@ -27,6 +27,18 @@ export function isTicked(row: NotePreviewItem, { ticks }: Choices): boolean {
   return canPost(row) && (ticks.get(idOf(row)) ?? row.reason === null);
 }
 
+/** Unticks the headings of an unticked note, and the note of an unticked heading, unless they were ticked. */
+export function withInheritedTicks(choices: Choices, rows: readonly NotePreviewItem[]): Choices {
+  const unticked = rowsWith(choices.ticks, false);
+  const notes = new Set(unticked.flatMap(({ key, heading }) => (heading === null ? key : [])));
+  const parents = new Set(unticked.flatMap(({ key, heading }) => (heading === null ? [] : key)));
+  const heirs = rows
+    .filter((row) => (row.heading === null ? parents : notes).has(row.key))
+    .filter((row) => !choices.ticks.has(idOf(row)))
+    .map((row) => [idOf(row), false] as const);
+  return heirs.length > 0 ? { ...choices, ticks: new Map([...choices.ticks, ...heirs]) } : choices;
+}
+
 /** Returns the excerpt that a row shows; null if it sends the title alone. */
 export function excerptOf(row: NotePreviewItem, { edits }: Choices): string | null {
   return edits.get(idOf(row)) ?? row.excerpt;

@@ -1,6 +1,6 @@
 // Shows every text that posting many notes would send, and sends exactly the ticked ones.
 
-import { useEffect, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import type { Extent, PostRequest } from "../actions/asking.ts";
 import { ask } from "../api/client.ts";
 import type { CircleDocument, NotePreview, NotePreviewItem } from "../api/schema.ts";
@@ -22,6 +22,7 @@ import {
   MOST_EXCERPT_BYTES,
   rowsWith,
   wholeOf,
+  withInheritedTicks,
 } from "./choices.ts";
 import { choiceOf, LinkNames, type NameChoice } from "./link_names.tsx";
 import { Filter, Option } from "./post_parts.tsx";
@@ -113,6 +114,10 @@ function Preview({ request, circle, onClose }: PreviewProps) {
   });
   const last = useLast(value && { preview: value, headings });
   const preview = last?.headings === headings ? last.preview : null;
+  useLayoutEffect(
+    () => setChoices((own) => withInheritedTicks(own, preview?.items ?? [])),
+    [preview],
+  );
   const isCurrent = value !== null && (!hasExcerpts || settled === choices.ticks);
 
   const ticked = preview?.items.filter((row) => isTicked(row, choices)) ?? [];

@@ -106,6 +106,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
   /** Who catches a thought on a phone is done, or has the next one. */
   const goOn = (key: string) => {
     setText("");
+    setSpace(null); // a shared space was chosen for that note alone
     field.current?.blur(); // the keyboard would cover the notice
     phone?.tellKept(space, key);
   };
