@@ -23,7 +23,8 @@ FILES = {
     "OS/Paging.md": "Paging maps memory to frames, unlike [[Segments]].\n",
     "OS/Segments.md": "Segments can have many sizes. #memory\n",
     "OS/Chapter 2.md": "This chapter is about many things.\n",
-    "Diary.md": "Nobody in the circle must know of this.\n",
+    "Diary.md": "Nobody in the circle must know of this.\n\n"
+    "## My fear of exams\n\nIt keeps me awake at night.\n",
 }
 
 
@@ -116,6 +117,10 @@ def preview_a_tag_and_a_selection(page, circle):
     rows_of(page)("Diary").first.click(modifiers=["Control"])
     click(page.locator(".tree-selection"), "Post to a circle…")
     expect(titles).to_have_text(["Diary"])
+    row(page, "Diary").get_by_role("checkbox").check()
+    row(page, "Diary").get_by_role("checkbox").uncheck()
+    dialog.get_by_text("Headings instead of notes").click()
+    expect(row(page, "My fear of exams").get_by_role("checkbox")).not_to_be_checked()
     click(dialog, "Cancel")
 
 
