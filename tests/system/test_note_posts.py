@@ -300,16 +300,17 @@ def test_the_post_of_an_erased_note_is_withdrawn_by_the_person(circle):
     assert (left["state"], posts(circle)) == ("gone", {})
 
 
-def test_erasing_withdraws_on_request(circle):
+def test_erasing_withdraws_unless_the_posts_are_kept(circle):
     """The command names the circle before it asks, also for a note in the trash."""
     ada = circle.members[0]
     write(circle, "door", "The door opens with a long number.\n", "Our door")
     post(circle, preview(circle, keys=["door"]).values())
     assert ada.api.request("DELETE", node_path("door")).status < 300
 
-    refused = TODAY.run(ada.home, "erase", "--trash", typed="n\n", check=False)
+    erase = (ada.home, "erase", "--trash")
+    refused = TODAY.run(*erase, "--keep-posts", typed="n\n", check=False)
     assert ("Stays posted" in refused.stderr, [*posts(circle)]) == (True, ["Our door"])
-    TODAY.run(ada.home, "erase", "--trash", "--withdraw", "--yes")
+    TODAY.run(*erase, "--yes")
     assert posts(circle) == {}
 
 

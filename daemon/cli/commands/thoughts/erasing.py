@@ -24,7 +24,11 @@ _WAITS = {
 @click.option("--versions", is_flag=True, help="Erase only the earlier versions.")
 @click.option("--trash", is_flag=True, help="Erase all deleted notes.")
 @click.option("--only", is_flag=True, help="Keep attachments and other versions.")
-@click.option("--withdraw", is_flag=True, help="Also withdraw their posts in circles.")
+@click.option(
+    "--withdraw/--keep-posts",
+    default=None,
+    help="Withdraw their posts in circles. That is the default without --versions.",
+)
 @click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
 @pass_session
 def erase(
@@ -34,7 +38,7 @@ def erase(
     versions: bool,
     trash: bool,
     only: bool,
-    withdraw: bool,
+    withdraw: bool | None,
     yes: bool,
 ) -> None:
     """Erase notes and their history on all devices. This cannot be undone here.
@@ -44,6 +48,8 @@ def erase(
     """
     if not keys and (versions or not trash):
         raise click.UsageError("Specify a note or --trash.")
+    if withdraw is None:
+        withdraw = not versions
     client = session.client()
     asked = {"keys": keys, "versions": versions, "trash": trash, "related": not only}
     if not yes:
@@ -81,7 +87,7 @@ def _print_posts(circles: list[Document], *, withdraw: bool) -> None:
         state = "Withdrawn with it from" if withdraw else "Stays posted in"
         click.echo(f"{state} {name}: {titles}", err=True)
     if circles and not withdraw:
-        hint("To withdraw: add --withdraw, or run fractality circle withdraw-notes")
+        hint("To withdraw: fractality circle withdraw-notes")
 
 
 def _plan(plan: Document, *, versions: bool) -> str:
