@@ -2,6 +2,7 @@
 
 import hashlib
 import os
+import shutil
 import signal
 
 import pytest
@@ -14,6 +15,7 @@ from tests.support.relay.running import relays
 from tests.support.relay.seen import add
 from tests.support.replicas.replicas import scratch_folder
 from tests.system.test_attachments import attach
+from transport.folder_sync.carried_files import FILES_FOLDER
 
 
 def has(daemon, key):
@@ -103,7 +105,9 @@ def test_a_folder_alone_tells_the_state():
 
         drop.rename(folder / "pulled")
         assert laptop.stop() == 0
-        check_in_step(laptop.start(*ALONE), phone, str(drop))
+        laptop.start(*ALONE)
+        wait_until(lambda: laptop.api.get("/v1/folders")["items"][0]["cause"])
+        check_in_step(laptop, phone, str(drop))
         laptop.api.put_node("weir")
         failed = line.run("sync", "--check")
         assert failed.exit_code == 1
@@ -132,9 +136,9 @@ def test_what_was_saved_in_a_notes_folder_is_handed_over(way):
         line.run("folder", "add", str(notes))
         checked = line.run("sync", "--check")
         assert "has all changes" in checked.stdout
-        # The picture enters the transfer folder only when the phone asks for it.
+        # The phone lacks the picture, but the transfer folder has it.
         assert "phone: it is missing 1 of the attachments" in checked.stdout
-        assert (checked.exit_code, checked.stderr) == (1, "")
+        assert (checked.exit_code, checked.stderr) == (0, "")
         assert has(laptop, "tea")
         assert has(laptop, "cup.png")
 
@@ -153,21 +157,24 @@ def test_what_was_saved_in_a_notes_folder_is_handed_over(way):
 
 
 def test_synced_includes_attachments_on_both_devices():
-    """A picture goes by a USB stick, and each device restarts at every step."""
+    """A picture goes by a USB stick that loses it once. Each step has a restart."""
     with scratch_folder() as folder, carried(folder, "laptop", "phone") as devices:
         laptop, phone = devices
 
-        def turn(daemon, other):
+        def turn(daemon, other, *, lost=()):
             assert other.stop() == 0
+            for each in lost:
+                shutil.rmtree(each)
             line = CommandLine(daemon.start(*ALONE).home)
             wait_until(lambda: standing(daemon, other)["digest_equal"])
             return line
 
         assert phone.stop() == 0
         attach(laptop.api, "photo", b"a photo")
-        assert CommandLine(laptop.home).run("sync", "--check").exit_code == 1
+        assert CommandLine(laptop.home).run("sync", "--check").exit_code == 0
 
-        line = turn(phone, laptop)
+        (attachments,) = (folder / "drop").rglob(FILES_FOLDER)
+        line = turn(phone, laptop, lost=[attachments])
         wait_until(lambda: standing(phone, laptop)["attachments"]["incoming"] == 1)
         assert line.run("sync", "--check").exit_code == 1
         assert phone.api.space()["state"] == "behind"

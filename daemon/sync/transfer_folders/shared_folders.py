@@ -62,7 +62,7 @@ logger = logging.getLogger(__name__)
 
 LOOK_SECONDS: Final = 3.0
 """Polling interval. A listing takes under 1 ms on a disk, and a few on a network."""
-_SETTLE_SECONDS: Final = 0.05
+_SETTLE_SECONDS: Final = 0.005
 SILENT_MS: Final = 60_000
 """A folder counts as unresponsive if one file operation takes this long."""
 FolderStep: TypeAlias = Callable[[], Awaitable[None]]

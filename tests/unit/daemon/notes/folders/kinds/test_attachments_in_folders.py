@@ -140,7 +140,8 @@ def test_a_picture_appears_only_whole(
     assert sorted(laptop.read().values()) == ["cup", "green", "pot"]
     assert sorted(phone.read().values()) == ["green"]
     assert list(tmp_path.iterdir()) == []
-    assert sorted(path[:3] for path in phone.cycle.left_out) == ["own", "pot"]
+    left_out = sorted(path.partition("~")[0] for path in phone.cycle.left_out)
+    assert left_out == ["own", "own/cup", "pot"]
 
 
 def test_a_picture_stays_if_its_thought_is_no_file_any_more(
