@@ -149,7 +149,7 @@ stress: .slow-setup releases ## Look for races: repeat the changed tests under l
 	cd page && npm test --silent
 
 .PHONY: quick
-quick: format lint ## Run the linters, mypy and the fast tests; PACKAGE=crdt/replica selects a package.
+quick: format lint $(API_TYPES) ## Run the linters, mypy and the fast tests; PACKAGE=crdt/replica selects a package.
 	@$(MAKE) --no-print-directory --jobs 2 --keep-going $(OUTPUT_SYNC) .quick-types .quick-tests
 
 .PHONY: .quick-types .quick-tests

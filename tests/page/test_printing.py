@@ -185,6 +185,7 @@ def test_a_saved_note_stands_alone(
 
 
 def test_no_comment_is_printed_or_saved(browser, notes, tmp_path):
+    """Nor one of an embedded note, nor what a comment embeds."""
     put_note(notes, "terms", "By May. %%secret%%\n\n<!-- secret -->\n\nIn cash.")
     put_note(
         notes, "offer", "We ask 900. %%![[Part]]%%\n\n%%\nsecret\n%%\n\n![[terms]]"

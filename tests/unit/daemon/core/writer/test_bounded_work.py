@@ -95,7 +95,7 @@ def longest_wait(home, size):
 
         assert max(tidy()) > 0
         changes = store.execute("SELECT count(*) FROM node_past").get
-        device.now_ms += 10 * DAY_MS
+        device.now_ms += 40 * DAY_MS
         longest = max(tidy(is_awaited=True, steps=10))
         assert store.execute("SELECT count(*) FROM node_past").get == changes
         assert max(tidy()) > 2 * longest
