@@ -3,6 +3,7 @@
 from hypothesis import given
 from hypothesis import strategies as st
 
+from crdt.circle_records.card import MAX_CARD_BYTES
 from crdt.ids import CircleId
 from daemon.circles.members.announcements import announcements
 from transport.space_sync.frames import MAX_CIRCLES, OwnCircle, decode, encode
@@ -19,7 +20,7 @@ def test_every_circle_is_told_once(sizes: list[tuple[int, int]]) -> None:
         OwnCircle(
             CircleId(number.to_bytes(32)),
             b"f" * size,
-            (b"c" * 4_000,) * cards,
+            (b"c" * MAX_CARD_BYTES,) * cards,
             cards == 1,
         )
         for number, (size, cards) in enumerate(sizes)
