@@ -10,6 +10,8 @@ import pytest
 from crdt.store.database import connect, file_uri, write_copy
 
 
+# Only this test has a pure path, since Linux cannot make a `WindowsPath`.
+@pytest.mark.filterwarnings("ignore:pathlib.PurePath.as_uri:DeprecationWarning")
 @pytest.mark.posix("two slashes at the start of a path mean one")
 def test_sqlite_takes_the_uri_of_a_share(tmp_path: Path) -> None:
     """Host and share become the start of the path."""
