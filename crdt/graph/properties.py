@@ -46,5 +46,5 @@ def is_merged(node: Node, name: str) -> bool:
 
 
 def merged_values(node: Node) -> Metadata:
-    """Return those of `with_fields` whose concurrent changes are merged."""
+    """Return a node's fields and properties whose concurrent changes are merged."""
     return {name: e for name, e in with_fields(node).items() if is_merged(node, name)}

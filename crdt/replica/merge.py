@@ -393,7 +393,7 @@ def _unseen(
 def _to_merge(
     batch: WriteBatch, number: int, node: Node, after: Node, lost: set[str]
 ) -> set[str]:
-    """Queue a node's overwritten values for a merge; return those that are metadata."""
+    """Queue a node's overwritten values for a merge; return their metadata entries."""
     if node.type == "file" and node.deleted_ms is not None:
         return set()  # a file that was deleted here needs no conflict copy
     names = {each: each[2:] for each in lost if each.startswith("m.")}

@@ -13,7 +13,7 @@ OF_NAMES: Final = (
     *("utf-8", "cp850", "cp852", "cp857", "cp862", "cp866", "cp737", "cp874"),
     *("gb18030", "cp932", "cp949", "big5"),
 )
-"""The encodings of file names in ZIP files: macOS uses UTF-8, Windows those of DOS."""
+"""The encodings of names in ZIP files: UTF-8 on macOS, DOS code pages on Windows."""
 
 
 def checked(encoding: str) -> str:

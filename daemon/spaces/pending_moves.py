@@ -65,8 +65,9 @@ async def carry_out(
 async def resume(
     person: PersonSpaces, waiting: list[Attention], stayed: list[Attention]
 ) -> None:
-    """Finish the stored moves. Those that must wait are added to `waiting`, and files
-    that will not move to `stayed`.
+    """Finish the pending moves of notes between spaces.
+
+    Moves that must wait are added to `waiting`, and files that stay to `stayed`.
     """
     for move in [*person.state.moves]:
         if move.files:

@@ -77,8 +77,9 @@ def expired_nodes(
 
 
 def trashed_nodes(connection: apsw.Connection) -> list[tuple[str, str]]:
-    """Return key and label of what emptying the trash erases: all that is in it, also
-    unlisted, except the personal copies of shared notes.
+    """Return the key and label of each node that emptying the trash erases.
+
+    That is every deleted node, listed or not, but the personal copies of shared notes.
     """
     rows = connection.execute(
         f"SELECT key, label FROM node WHERE {_HAS_CONTENT} AND NOT {IS_PERSONAL_COPY}"

@@ -74,10 +74,10 @@ class AttachmentCarrier(Protocol):
     is_out_of_room: bool
 
     async def step(self) -> None:
-        """Read the attachments that this device lacks, and write those that it owes."""
+        """Read the attachments that this device lacks; write those others lack."""
 
     def count_missing(self) -> int:
-        """Count the attachments that this device owes, and that are not there."""
+        """Count the local attachments that the transfer folder still needs."""
 
 
 class SyncedNotes(Protocol):

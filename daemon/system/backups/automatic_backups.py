@@ -39,7 +39,7 @@ from fractality_client.messages import Message
 
 _KEPT: Final = 2
 _FREE_BYTES: Final = 1024**3
-"""What automatic backups leave free on the disk."""
+"""The disk space that automatic backups leave free."""
 _FIRST_SECONDS: Final = 300
 """The age of a home at its first backup."""
 _START_SECONDS: Final = 5

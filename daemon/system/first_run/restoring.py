@@ -84,7 +84,7 @@ def restore_backup(
     key: StoreKey | None = None,
     keeps_words: bool = False,
 ) -> tuple[setup.InitResult, FoundAttachments, list[RestoredSpace]]:
-    """Make a new device in `home`; raises what `setup.restore` raises.
+    """Restore a backup into `home` as a new device; errors as for `setup.restore`.
 
     With `keeps_words`, the store holds the phrase until the person confirms it.
     """

@@ -186,7 +186,7 @@ def _files(
 
 
 def _lacks_encoding(member: zipfile.ZipInfo) -> bool:
-    """Whether a path is not ASCII, and the ZIP file does not say what it is instead."""
+    """Whether a ZIP member's name is not ASCII, and has no declared encoding."""
     name = member.filename  # on Windows, each byte of a backslash became a slash
     has_unicode_field = name != member.orig_filename.replace(os.sep, "/")
     return not (member.flag_bits & _UTF8_NAME or has_unicode_field or name.isascii())
