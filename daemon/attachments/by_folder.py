@@ -106,11 +106,11 @@ class FilesByFolder:
         """Read the files that this device lacks, then write the files that it owes."""
         is_full = False
         try:
-            await self._folder.look()
+            arrived = await self._folder.look()
             await self._read_lists()
             plan = self._plan()
             if plan.take:
-                await self._take(plan.take)
+                await self._take(plan.take, arrived)
                 plan = self._plan()
             await self._ask(plan.ask)
             await self._leave(plan.leave)
@@ -161,12 +161,18 @@ class FilesByFolder:
             except PeerError:
                 logger.debug("an attachment request list is still incomplete")
 
-    async def _take(self, files: Collection[WantedFile]) -> None:
+    async def _take(
+        self, files: Collection[WantedFile], arrived: frozenset[bytes]
+    ) -> None:
+        """Read `files`. One that failed waits, unless a part of it has `arrived`: the
+        part may have been renamed while it was read, or been incomplete.
+        """
         now_ms, names = self._wall_ms(), by_nonce(self._folder.names)
         for file in files:
-            if now_ms - self._tried.get(file.hash, 0) < _RETRY_MS:
-                continue
             whole = [*filter(None, self._parts(names, file.hash, file.size))]
+            has_failed = now_ms - self._tried.get(file.hash, 0) < _RETRY_MS
+            if has_failed and arrived.isdisjoint(whole):
+                continue
             self._tried[file.hash] = now_ms
             try:
                 if not await self._files.take(file, self._content(file.hash, whole)):

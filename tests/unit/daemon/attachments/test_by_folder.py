@@ -147,6 +147,24 @@ def test_a_part_that_was_cut_is_not_taken() -> None:
     assert phone.held[file] == b"a picture"
 
 
+def test_a_part_that_was_still_being_written_is_taken_once_it_is_whole():
+    """The reader does not wait for the minute after which a failure is retried."""
+    folder = CarriedFiles()
+    laptop, phone = Device(0, folder), Device(1, folder)
+    file = given(laptop, phone, bytes(range(25)))
+    laptop.owed = [file]
+    laptop.step()
+    name, whole = next(iter(folder.content.items()))
+    folder.content[name] = whole[:-1]
+    phone.step()
+    assert file not in phone.held
+
+    folder.content[name] = whole
+    simulate(phone.files.step())
+
+    assert phone.held[file] == bytes(range(25))
+
+
 def test_a_file_that_is_gone_leaves_the_folder_at_once():
     """Although a device that is off still asks for it."""
     folder = CarriedFiles()
