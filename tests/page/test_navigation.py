@@ -32,8 +32,12 @@ See [[Harbour#Tides|tides]], [[Nowhere]] and [[#Below]].
 ## Below
 """
 # No timer can run between these edits. Returns the count of changed `href` attributes.
+# The clock stands still: after 20 ms, CodeMirror's parser would put off the rest of the
+# text, which is then drawn twice.
 TYPE_AT_ONCE = """async (text, count) => {
   const { view } = text.cmTile.root;
+  const [{ now }, begun] = [Date, Date.now()];
+  Date.now = () => begun;
   let changes = 0;
   const observer = new MutationObserver((records) => (changes += records.length));
   observer.observe(text, { subtree: true, attributeFilter: ["href"] });
@@ -42,6 +46,7 @@ TYPE_AT_ONCE = """async (text, count) => {
     for (let turn = 0; turn < 5; turn++) await Promise.resolve();
   }
   observer.disconnect();
+  Date.now = now;
   return changes;
 }"""
 
