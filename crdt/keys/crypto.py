@@ -111,6 +111,8 @@ class Domain(Enum):
     MEMBER_KEY = b"fractality/1 member key\0"
     SPACE_RECORD = b"fractality/1 space record\0"
     NTFY = b"fractality/1 ntfy message\0"
+    PHRASE_REMOVAL = b"fractality/1 phrase removal\0"
+    REMOVAL_CONSENT = b"fractality/1 removal consent\0"
 
 
 class SigningKey:
@@ -136,6 +138,17 @@ def verify_signature(
     except (exceptions.InvalidSignature, ValueError):
         detail = "A signature is invalid; the signed message was dropped."
         raise ForgedError(detail) from None
+
+
+def is_signature(
+    domain: Domain, public_key: bytes, signature: bytes, message: bytes
+) -> bool:
+    """Whether the owner of the key signed `message` in `domain`."""
+    try:
+        verify_signature(domain, public_key, signature, message)
+    except ForgedError:
+        return False
+    return True
 
 
 @lru_cache(maxsize=256)

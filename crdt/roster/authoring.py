@@ -7,10 +7,11 @@ reason if other devices would refuse the statement. Nothing has changed then.
 from typing import Final
 
 import msgspec
+from msgspec.structs import asdict
 
 from crdt.errors import ConflictError
 from crdt.ids import DeviceId
-from crdt.keys.crypto import device_id
+from crdt.keys.crypto import Domain, SigningKey, device_id
 from crdt.keys.device_names import SealedName, seal_name
 from crdt.keys.identity import Identity
 from crdt.keys.space_keys import EpochKey, SpaceKeys, epoch_key
@@ -24,7 +25,12 @@ from crdt.roster.epochs import (
 )
 from crdt.roster.roster import Roster
 from crdt.roster.rules import Members, readers
-from crdt.roster.statement import MAX_PARENTS, Applicant, sign_statement
+from crdt.roster.statement import (
+    MAX_PARENTS,
+    Applicant,
+    removal_message,
+    sign_statement,
+)
 from crdt.roster.statement_kinds import (
     MAX_KEYS,
     MAX_RECIPIENTS,
@@ -34,6 +40,8 @@ from crdt.roster.statement_kinds import (
     ExtendCut,
     Grant,
     Remove,
+    RemoveByPhrase,
+    RemoveWithConsent,
     Rename,
     Role,
     Rotate,
@@ -96,25 +104,64 @@ def remove(
     *,
     cut: ChainHead,
     new_epoch_secret: bytes,
+    consent: bytes = b"",
 ) -> tuple[bytes, HeldKeys]:
     """Return the statement that removes a device, and `keys` with the new epoch's key.
 
     `cut` is the last envelope of the removed device that this device holds.
-    `new_epoch_secret` is 32 fresh random bytes.
+    `new_epoch_secret` is 32 fresh random bytes. Unless this device is an admin, it
+    needs the other's `removal_consent`.
     """
+    new = epoch_key(new_epoch_secret)
+    body = _removal(roster, keys, device, cut, new)
+    if consent:
+        body = RemoveWithConsent(**asdict(body), consent=consent)
+    return make_statement(roster, identity, body), _with_epoch(keys, new)
+
+
+def remove_by_phrase(
+    roster: Roster,
+    identity: Identity,
+    keys: SpaceKeys,
+    device: DeviceId,
+    *,
+    cut: ChainHead,
+    new_epoch_secret: bytes,
+    person: SigningKey,
+) -> tuple[bytes, SpaceKeys]:
+    """Like `remove`, signed by the `person` too.
+
+    If this device is removed itself, the statement is concurrent with that removal. So
+    it makes it void, if `device` is its author.
+    """
+    past, new = _while_member(roster, identity.device), epoch_key(new_epoch_secret)
+    body = _removal(past, keys, device, cut, new)
+    message = removal_message(keys.space, identity.public_key, _parents(past), body)
+    signature = person.sign(Domain.PHRASE_REMOVAL, message)
+    body = RemoveByPhrase(**asdict(body), person_signature=signature)
+    return make_statement(past, identity, body), _with_epoch(keys, new)
+
+
+def _while_member(roster: Roster, device: DeviceId) -> Roster:
+    """Return the roster without its newest removals, as many as keep a device out."""
+    removals = [each for each in roster.statements if isinstance(each.body, Remove)]
+    while removals and device not in roster.ranked:
+        newest = removals.pop()
+        # What builds on it then waits, and so is left out too.
+        earlier = (each for each in roster.statements if each is not newest)
+        roster = Roster.from_statements(roster.anchor, earlier, roster)
+    return roster
+
+
+def _removal(
+    roster: Roster, keys: HeldKeys, device: DeviceId, cut: ChainHead, new: EpochKey
+) -> Remove:
     remaining = {
         each: member
         for each, member in roster.members_known_to(_parents(roster)).items()
         if each != device
     }
-    new = epoch_key(new_epoch_secret)
-    body = Remove(
-        device=device,
-        cut_sequence=cut.sequence,
-        cut_hash=cut.hash,
-        epoch=_epoch(roster, keys, new, remaining),
-    )
-    return make_statement(roster, identity, body), _with_epoch(keys, new)
+    return Remove(device, cut.sequence, cut.hash, _epoch(roster, keys, new, remaining))
 
 
 def rotate(

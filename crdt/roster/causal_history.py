@@ -15,6 +15,7 @@ Rules of conflict resolution:
    others or the last by itself counts, whichever has the smaller depth.
 3. If concurrent invitations bring more persons into a circle than it can have, the most
    junior ones are outside while there is no room.
+4. A removal that is signed with the recovery phrase is void only by another such one.
 """
 
 from collections import defaultdict
@@ -45,6 +46,7 @@ from crdt.roster.statement_kinds import (
     FoundCircle,
     Leave,
     Remove,
+    RemoveByPhrase,
     Rotate,
 )
 
@@ -283,7 +285,7 @@ class CausalHistory(msgspec.Struct):
             # The founding statement is always in effect.
             attacking = 1 << number[0] if surplus >> place & 1 else NOTHING
             for removal in removers.get(self.statements[place].author, ()):
-                if not self.past[removal] >> place & 1:
+                if self._makes_void(removal, place):
                     attacking |= 1 << number[removal]
             attackers.append(attacking)
             needs = (1 << number[each] for each in bits(self._needs(place) & among))
@@ -292,6 +294,14 @@ class CausalHistory(msgspec.Struct):
         standing = sum(1 << numbered[index] for index in bits(decided))
         rest = among & ~(core | self.removals)
         return standing | rest & ~self._made_void(standing, among)
+
+    def _makes_void(self, removal: int, place: int) -> bool:
+        """Whether a removal in effect voids a statement of the removed device."""
+        is_outranked = self._is_by_phrase(place) and not self._is_by_phrase(removal)
+        return not (self.past[removal] >> place & 1 or is_outranked)
+
+    def _is_by_phrase(self, place: int) -> bool:
+        return isinstance(self.statements[place].body, RemoveByPhrase)
 
     def _has_conflict(self, among: int) -> bool:
         """Whether a removal's author missed a statement of the removed device."""
@@ -336,8 +346,8 @@ class CausalHistory(msgspec.Struct):
         must be in effect for the statement to count.
         """
         statement = self.statements[place]
-        if isinstance(statement.body, Enrol | Leave):
-            return NOTHING  # leaving counts even if the invitation becomes void
+        if isinstance(statement.body, Enrol | Leave | RemoveByPhrase):
+            return NOTHING  # they count even if the author's addition becomes void
         return self.additions[statement.author] & self.past[place]
 
 

@@ -18,7 +18,7 @@ import msgspec
 from crdt.confidential import Confidential
 from crdt.decoding import Bytes16, Bytes32
 from crdt.errors import DamagedError
-from crdt.ids import AuthorKey, CircleId, NodeKey, SpaceId
+from crdt.ids import AuthorKey, CircleId, DeviceId, NodeKey, SpaceId
 from crdt.keys.crypto import SigningKey, derive
 from crdt.keys.identity import Identity
 from crdt.keys.space_keys import EPOCH_KEY_ID_BYTES, EpochKey
@@ -84,11 +84,16 @@ class CircleIdentity(Confidential, frozen=True):
 
 
 def circle_identity(
-    identity: Identity, founding: Statement, alias: str | None = None
+    identity: Identity,
+    founding: Statement,
+    alias: str | None = None,
+    *,
+    generation: int = 0,
 ) -> CircleIdentity:
     """Derive the identities of a person and device in an existing circle.
 
-    `founding` is the statement that founded the circle.
+    `founding` is the statement that founded the circle. See `device_seed` for the
+    `generation`.
     """
     circle = CircleId(founding.hash)
     founder = founder_identity(identity, founding.space, alias)
@@ -100,7 +105,7 @@ def circle_identity(
     return CircleIdentity(
         circle=circle,
         author=author,
-        device=circle_device_identity(identity, circle, author),
+        device=circle_device_identity(identity, circle, author, generation),
         reference_secret=derive(author.person_secret, "circle reference"),
     )
 
@@ -117,16 +122,27 @@ def founder_identity(
 
 
 def circle_device_identity(
-    identity: Identity, circle: CircleId, author: Identity
+    identity: Identity, circle: CircleId, author: Identity, generation: int = 0
 ) -> Identity:
     """Derive the identity of a device in a circle, which others cannot link to it."""
-    signing = derive(identity.signing_seed, "circle device signing key", context=circle)
+    signing = device_seed(author, identity.device, generation)
     return msgspec.structs.replace(
         author,
         signing_seed=signing,
         public_key=SigningKey(signing).public_key,
         hpke_seed=derive(identity.hpke_seed, "circle device HPKE key", context=circle),
     )
+
+
+def device_seed(author: Identity, personal: DeviceId, generation: int) -> bytes:
+    """Derive the signing seed in a circle of a device of the personal space.
+
+    All the person's devices can, so that any of them can remove it from the circle.
+    `generation` counts the person's removals by recovery phrase: each gives the devices
+    new keys, in case a thief has removed their former ones.
+    """
+    context = personal + generation.to_bytes(4)
+    return derive(author.person_secret, "circle device signing key", context=context)
 
 
 def default_alias(author: bytes) -> str:

@@ -27,6 +27,9 @@ from crdt.roster.statement_kinds import (
     Grant,
     Leave,
     Remove,
+    RemoveByPhrase,
+    RemoveDevices,
+    RemoveWithConsent,
     Rename,
     Role,
     Rotate,
@@ -79,7 +82,7 @@ def judge_in_circle(
             return _judge_presence(device, members)
         case Rotate(epoch=epoch):
             return judge_epoch(epoch, readers(members), is_known_epoch)
-        case Leave():
+        case Leave() | RemoveDevices():
             return None
         case _:
             assert_never(body)
@@ -88,6 +91,8 @@ def judge_in_circle(
 def _is_for_space(body: StatementBody) -> bool:
     """Whether a statement has a part that only those of spaces have."""
     match body:
+        case RemoveByPhrase() | RemoveWithConsent():
+            return True
         case Add(name=name) | Rename(name=name):
             return isinstance(name, SealedName)
         case FoundCircle(epoch=epoch) | Remove(epoch=epoch) | Rotate(epoch=epoch):

@@ -31,7 +31,7 @@ from crdt.roster.membership import Membership
 from crdt.roster.roster import Roster
 from crdt.roster.rules import Member
 from crdt.roster.statement import Statement
-from crdt.roster.statement_kinds import Add, Remove, Role
+from crdt.roster.statement_kinds import Add, Remove, RemoveWithConsent, Role
 from crdt.vectors import VersionVector
 
 MAX_REQUESTED: Final = 16
@@ -50,6 +50,8 @@ class MemberDevices:
         """The requests in effect, by author."""
         self._sponsored = defaultdict[DeviceId, set[DeviceId]](set)
         self._removals = defaultdict[DeviceId, list[Statement]](list)
+        self._disputed = set[DeviceId]()
+        """Devices that a sibling tried to remove: either of the two may be stolen."""
         for statement in roster.statements:
             self._read(statement)
         requested = {e for devices in self._sponsored.values() for e in devices}
@@ -117,7 +119,7 @@ class MemberDevices:
     @cached_property
     def unwanted(self) -> set[DeviceId]:
         """The devices to remove, or not to add."""
-        found = set[DeviceId]()
+        found = set(self._disputed)
         for author in filter(self.is_present, [*self.requests]):
             requests = self.requests[author]
             kept = {author, *(e.device for e in requests if e.kind is RequestKind.KEEP)}
@@ -179,6 +181,8 @@ class MemberDevices:
         author, is_void = statement.author, statement.hash in self.roster.void
         if isinstance(statement.body, Remove) and not is_void:
             self._removals[DeviceId(statement.body.device)].append(statement)
+        elif isinstance(statement.body, RemoveWithConsent):
+            self._disputed.add(DeviceId(statement.body.device))
         request, member = request_in(statement, self._keys), self.members.get(author)
         if request is None or member is None:
             return

@@ -22,15 +22,16 @@ from crdt.keys.identity import Identity
 from crdt.keys.space_keys import SpaceKeys
 from crdt.roster.authoring import enrol, extend_cut, found_space
 from crdt.roster.roster import Roster
-from crdt.roster.rules import SpaceAnchor
+from crdt.roster.rules import CircleAnchor, SpaceAnchor
 from crdt.roster.statement import (
     Statement,
     decode_statement,
+    is_signed_by_phrase,
     read_statement,
     statement_hash,
     verify_statement,
 )
-from crdt.roster.statement_kinds import Remove
+from crdt.roster.statement_kinds import Remove, RemoveByPhrase
 from crdt.vectors import ChainHead
 
 MAX_WAITING: Final = 512
@@ -251,6 +252,30 @@ def heard_from(
             if read_statement(each).author not in silenced:
                 heard.append(each)
     return heard
+
+
+def outranking(roster: Roster, encoded: Sequence[bytes]) -> list[bytes]:
+    """Return the new removals that are signed with the recovery phrase, with their new
+    ancestors. These are accepted even from a removed device.
+
+    `encoded` must be in causal order. A forged signature ends the check.
+    """
+    anchor, found, needed = roster.anchor, list[bytes](), set[bytes]()
+    with suppress(PeerError):
+        for each in reversed(encoded):
+            if statement_hash(each) in roster.hashes:
+                continue
+            statement = read_statement(each)
+            if statement.hash not in needed:
+                if not isinstance(statement.body, RemoveByPhrase):
+                    continue
+                if isinstance(anchor, CircleAnchor) or not is_signed_by_phrase(
+                    statement, anchor.person_public_key
+                ):
+                    break
+            needed.update(statement.parents)
+            found.append(each)
+    return found[::-1]
 
 
 def ignored_removals(

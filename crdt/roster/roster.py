@@ -30,7 +30,7 @@ from crdt.roster.rules import (
     readers,
 )
 from crdt.roster.statement import Statement, decode_statement
-from crdt.roster.statement_kinds import Add, Grant, Remove, Role
+from crdt.roster.statement_kinds import Add, Grant, Remove, RemoveByPhrase, Role
 from crdt.vectors import VersionVector
 
 __all__ = [
@@ -226,6 +226,27 @@ class Roster:
             if (each.hash in self.void) == are_void
         )
         return [*dict.fromkeys(authors)]
+
+    @property
+    def removals_by_phrase(self) -> list[Statement]:
+        """The removals that are signed with the recovery phrase, also void ones."""
+        removals = self._history.pick(self._history.removals)
+        return [each for each in removals if isinstance(each.body, RemoveByPhrase)]
+
+    @property
+    def reinstated(self) -> set[DeviceId]:
+        """The members whose removers were all removed with the recovery phrase."""
+        outranked = {
+            each.body.device
+            for each in self.removals_by_phrase
+            if isinstance(each.body, Remove) and each.hash not in self.void
+        }
+        return {
+            device
+            for device in (self.ranked if outranked else ())
+            if (removers := self.removers(device, are_void=True))
+            and outranked.issuperset(removers)
+        }
 
     def fault_of(self, statement: Statement) -> StatementFault | None:
         """Return why a statement is refused, or None. Its parents must be accepted."""

@@ -15,9 +15,9 @@ import msgspec
 from msgspec.structs import replace
 
 from crdt.ids import CircleId, DeviceId, SpaceId
-from crdt.keys.crypto import client_id, device_id
+from crdt.keys.crypto import Domain, client_id, device_id, is_signature
 from crdt.keys.device_names import SealedName
-from crdt.roster.statement import Statement
+from crdt.roster.statement import Statement, is_signed_by_phrase
 from crdt.roster.statement_kinds import (
     MAX_RECIPIENTS,
     Add,
@@ -28,6 +28,9 @@ from crdt.roster.statement_kinds import (
     Grant,
     Leave,
     Remove,
+    RemoveByPhrase,
+    RemoveDevices,
+    RemoveWithConsent,
     Rename,
     Role,
     Rotate,
@@ -181,7 +184,7 @@ def judge(
     body = statement.body
     if isinstance(body, Enrol):
         return _judge_enrolment(anchor, statement.author, body, members)
-    if isinstance(body, FoundCircle | Vouch | Leave):
+    if isinstance(body, FoundCircle | Vouch | Leave | RemoveDevices):
         return StatementFault.FOREIGN_KIND
     author = members.get(statement.author)
     if author is None:
@@ -196,7 +199,7 @@ def judge(
         return _judge_extension(author, body, members)
     if isinstance(body, SplitDevice):
         return _judge_split(author, body, members)
-    if not author.may_admit:
+    if not _has_authority(anchor, statement, members):
         return StatementFault.NO_AUTHORITY
     match body:
         case Add():
@@ -209,6 +212,27 @@ def judge(
             return _judge_grant(body, members, is_known_epoch)
         case _:
             assert_never(body)
+
+
+def _has_authority(anchor: SpaceAnchor, statement: Statement, members: Members) -> bool:
+    """Whether the author may add or remove a device, or give keys."""
+    author = members[statement.author]
+    match statement.body:
+        case RemoveByPhrase():
+            is_signed = is_signed_by_phrase(statement, anchor.person_public_key)
+            return author.may_read and is_signed
+        case RemoveWithConsent(device=device, consent=consent):
+            target = members.get(DeviceId(device))
+            return author.may_read and (
+                target is not None and is_removal_consent(consent, target, anchor.space)
+            )
+        case _:
+            return author.may_admit
+
+
+def is_removal_consent(consent: bytes, member: Member, space: SpaceId) -> bool:
+    """Whether `consent` lets any reader of a space remove this member."""
+    return is_signature(Domain.REMOVAL_CONSENT, member.public_key, consent, space)
 
 
 def readers(members: Members) -> set[DeviceId]:
@@ -383,7 +407,8 @@ def _judge_removal(
     is_known_epoch: Callable[[bytes], bool],
 ) -> StatementFault | None:
     target = members.get(DeviceId(body.device))
-    if target is None or target.is_removed:
+    # The phrase can confirm a removal that others have not accepted.
+    if target is None or (target.is_removed and not isinstance(body, RemoveByPhrase)):
         return StatementFault.UNKNOWN_DEVICE
     if target.device == author.device:
         return StatementFault.ITSELF

@@ -9,6 +9,7 @@ Specification: docs/protocol/roster.md. Rules of this file:
 """
 
 import hashlib
+from collections.abc import Iterable
 from typing import Annotated, Final, Literal
 
 import msgspec
@@ -21,6 +22,7 @@ from crdt.keys.crypto import (
     Domain,
     SigningKey,
     device_id,
+    is_signature,
     verify_signature,
 )
 from crdt.keys.identity import Identity, check_name, verify_enrolment
@@ -31,6 +33,8 @@ from crdt.roster.statement_kinds import (
     FoundCircle,
     Grant,
     Remove,
+    RemoveByPhrase,
+    RemoveDevices,
     Rename,
     Rotate,
     StatementBody,
@@ -91,6 +95,32 @@ def apply_for(identity: Identity, space: SpaceId) -> Applicant:
 def consent_message(space: SpaceId, public_key: bytes, hpke_key: bytes) -> bytes:
     """Return the bytes that a device signs to join. Each part has a fixed length."""
     return b"\x01" + space + public_key + hpke_key
+
+
+def removal_message(
+    space: SpaceId, author_key: bytes, parents: Iterable[bytes], body: Remove
+) -> bytes:
+    """Return what a person signs in a `RemoveByPhrase`: all its other parts."""
+    removal = Remove(body.device, body.cut_sequence, body.cut_hash, body.epoch)
+    return msgspec.msgpack.encode((space, author_key, sorted(parents), removal))
+
+
+def is_signed_by_phrase(statement: Statement, person_public_key: bytes) -> bool:
+    """Whether a statement is a removal that this person has signed."""
+    body = statement.body
+    if not isinstance(body, RemoveByPhrase):
+        return False
+    signed = removal_message(
+        statement.space, statement.author_key, statement.parents, body
+    )
+    return is_signature(
+        Domain.PHRASE_REMOVAL, person_public_key, body.person_signature, signed
+    )
+
+
+def removal_consent(identity: Identity, space: SpaceId) -> bytes:
+    """Return the signature with which any member can remove this device."""
+    return identity.signing_key().sign(Domain.REMOVAL_CONSENT, space)
 
 
 def statement_hash(encoded: bytes) -> bytes:
@@ -183,6 +213,8 @@ def _is_in_order(wire: _Wire) -> bool:
             lists += [[key for key, _ in epoch.previous]]
         case Grant(keys=keys):
             lists += [[key for key, _ in keys]]
+        case RemoveDevices(devices=devices):
+            lists += [list(devices)]
         case _:
             pass
     return all(each == sorted(set(each)) for each in lists)

@@ -27,6 +27,8 @@ MAX_ADDRESS_CHARACTERS: Final = 255
 """Limit for the address of the relay that may read a circle."""
 MAX_KEYS: Final = 64
 """How many epoch keys one statement can give."""
+MAX_REMOVED_DEVICES: Final = 256
+"""How many devices one statement can remove from a circle."""
 
 _SealedKey: TypeAlias = Annotated[
     bytes, msgspec.Meta(min_length=SEALED_KEY_BYTES, max_length=SEALED_KEY_BYTES)
@@ -121,6 +123,21 @@ class Remove(
     def cut(self) -> ChainHead:
         """The last envelope that is still accepted."""
         return ChainHead(self.cut_sequence, self.cut_hash)
+
+
+class RemoveByPhrase(Remove, frozen=True, tag=14):
+    """As `Remove`; only another removal of this kind can make it void."""
+
+    person_signature: Bytes64
+    """Of `removal_message`, by the key that only the recovery phrase gives."""
+
+
+class RemoveWithConsent(Remove, frozen=True, tag=15):
+    """As `Remove`; the author need not be an admin."""
+
+    consent: Bytes64
+    """The removed device's signature of the space's id. A device gives it only to the
+    other devices of its person."""
 
 
 class Rotate(
@@ -224,10 +241,23 @@ class SplitDevice(
     device: Bytes16
 
 
+class RemoveDevices(
+    msgspec.Struct, frozen=True, array_like=True, forbid_unknown_fields=True, tag=16
+):
+    """A member of a circle says that some of their devices are no longer theirs."""
+
+    devices: Annotated[
+        tuple[Bytes16, ...], msgspec.Meta(min_length=1, max_length=MAX_REMOVED_DEVICES)
+    ]
+    """Their ids in this circle, sorted."""
+
+
 StatementBody: TypeAlias = (
     Enrol
     | Add
     | Remove
+    | RemoveByPhrase
+    | RemoveWithConsent
     | Rotate
     | Grant
     | ExtendCut
@@ -239,4 +269,5 @@ StatementBody: TypeAlias = (
     | Vouch
     | Leave
     | SplitDevice
+    | RemoveDevices
 )

@@ -7,7 +7,7 @@ import msgspec
 
 from crdt.ids import DeviceId
 from crdt.keys.identity import Identity, decode_identity, encode_identity
-from crdt.roster.rules import Members
+from crdt.roster.roster import Roster
 from crdt.store.sources.notes_folders import FileMark
 
 _STATE: Final = "device only: spaces"
@@ -81,12 +81,14 @@ class LocalSpaces(msgspec.Struct, omit_defaults=True):
     def __repr__(self) -> str:
         return "LocalSpaces(…)"
 
-    def note_devices(self, members: Members) -> None:
+    def note_devices(self, roster: Roster) -> None:
         """Update the seen and revoked devices from the personal roster.
 
         A senior device can void its removal there. For shared spaces it stays revoked,
-        with all devices that it pairs afterwards.
+        with all devices that it pairs afterwards. Only the recovery phrase ends that.
         """
+        members = roster.members
+        self.revoked -= roster.reinstated
         new = [each for each in members.values() if each.device not in self.seen]
         while (
             paired := {e.device for e in new if e.inviter in self.revoked}

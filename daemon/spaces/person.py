@@ -53,7 +53,7 @@ class PersonSpaces:
         self.folders = decode_folder_records(state)
         self.unshared = decode_unshare_records(state)
         if self.state.spaces or self.records:
-            self.state.note_devices(self.roster.members)
+            self.state.note_devices(self.roster)
         for space, records in self.records.items():
             self.state.of(space).devices |= {(d, e.device) for d, e in records.items()}
 

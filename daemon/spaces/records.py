@@ -29,6 +29,7 @@ from crdt.roster.member_requests import (
     member_key,
 )
 from crdt.roster.roster import Roster
+from crdt.roster.statement import removal_consent
 
 _DEVICE: Final = f"{PROGRAM}space/"
 _SIGNATURE_BYTES: Final = 64
@@ -44,6 +45,8 @@ class DeviceRecord(msgspec.Struct, frozen=True, omit_defaults=True):
     """The device's public identity in the space, as `member_key` encodes it."""
     proof: bytes = b""
     """The signature of the record's field name, made with `key`."""
+    removal_consent: bytes = b""
+    """It lets the person's other devices remove this one without an admin."""
     spreads: bool = False
     is_recovered: bool = False
     """Whether the device still relies on a lost device's key, which may be revoked."""
@@ -72,10 +75,11 @@ def with_key(
     record: DeviceRecord, space: str, personal: DeviceId, identity: Identity
 ) -> DeviceRecord:
     """Return `record` with the device's key in the space, and proof of owning it."""
-    field = device_field(space, personal).encode()
+    field, space_id = device_field(space, personal).encode(), SpaceId(parse_id(space))
     return replace(
         record,
-        key=member_key(identity, SpaceId(parse_id(space)), record.member),
+        key=member_key(identity, space_id, record.member),
+        removal_consent=removal_consent(identity, space_id),
         proof=identity.signing_key().sign(Domain.SPACE_RECORD, field),
     )
 

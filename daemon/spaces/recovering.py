@@ -56,7 +56,10 @@ async def recover_space(person: PersonSpaces, space: str, seed: bytes) -> None:
     `NotFoundError`.
     """
     found = list[tuple[bool, int, SpaceAccess, DeviceRecord]]()
+    copy = person.opened(space)
     for device, record in person.records.get(space, {}).items():
+        if copy is not None and copy.mesh.view.holding.roster.removers(record.device):
+            continue  # its key brings nobody in
         with suppress(PeerError):
             access = unseal_access(record.escrow, parse_id(space), seed)
             is_trusted = not person.is_revoked(device)

@@ -5,6 +5,7 @@ from typing import Final
 
 from crdt.ids import DeviceId
 from crdt.roster.member_requests import MemberRequest, RequestKind
+from crdt.roster.rules import is_removal_consent
 from daemon.spaces.open_space import RunningSpace, ask_admins, is_admin
 from daemon.spaces.person import PersonSpaces
 from daemon.spaces.records import device_field
@@ -28,7 +29,9 @@ NO_DEVICE_LEFT: Final = Message(
 
 
 async def remove_revoked(person: PersonSpaces, space: RunningSpace) -> None:
-    """Remove revoked devices and the devices that they added, or ask the admins to."""
+    """Remove revoked devices. Only an admin can remove the devices that they added, so
+    any other member asks for that.
+    """
     if is_admin(space):  # no limit on requests can hold this up
         remaining = _remaining(person, space)
         await remove_present(space, set[DeviceId]().union(*remaining.values()))
@@ -37,6 +40,8 @@ async def remove_revoked(person: PersonSpaces, space: RunningSpace) -> None:
         requests = [MemberRequest(RequestKind.KEEP, each) for each in kept]
         requests += (MemberRequest(RequestKind.REVOKE, each) for _, each in remaining)
         await ask_admins(space, requests)
+        consents = _removal_consents(person, space)
+        await remove_present(space, consents.keys(), consents)
     # Devices that are not in the space learn by this that nothing is pending.
     revoked = {*filter(person.is_revoked, person.records.get(space.space, ()))}
     if done := revoked - _still_in(person, space):
@@ -67,6 +72,19 @@ def invited_by(
         known = _kept(person, space)
     members = (view.holding.roster.members[e] for e in view.other_devices - known)
     return sorted(view.name(each) for each in members if each.inviter in own)
+
+
+def _removal_consents(
+    person: PersonSpaces, space: RunningSpace
+) -> dict[DeviceId, bytes]:
+    """Return the valid consents of revoked devices, by their ids in the space."""
+    view = space.mesh.view
+    return {
+        record.device: record.removal_consent
+        for personal, record in person.records.get(space.space, {}).items()
+        if person.is_revoked(personal) and (member := view.member(record.device))
+        if is_removal_consent(record.removal_consent, member, view.keys.space)
+    }
 
 
 def _kept(person: PersonSpaces, space: RunningSpace) -> set[DeviceId]:

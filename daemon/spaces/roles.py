@@ -1,7 +1,7 @@
 """Serves members' requests as an admin, and changes the roles of devices."""
 
 import secrets
-from collections.abc import Set
+from collections.abc import Mapping, Set
 from functools import partial
 from typing import Final
 
@@ -54,8 +54,12 @@ async def serve_requests(space: RunningSpace) -> None:
     await remove_present(space, view.member_devices.retired(view.holding.vector))
 
 
-async def remove_present(space: RunningSpace, devices: Set[DeviceId]) -> None:
-    """Remove the `devices` that are still members.
+async def remove_present(
+    space: RunningSpace,
+    devices: Set[DeviceId],
+    consents: Mapping[DeviceId, bytes] | None = None,
+) -> None:
+    """Remove the `devices` that are still members: as an admin, or by their `consents`.
 
     A removal drops their changes that only a relay has. So these are fetched first, and
     a recovered device removes nobody before it has the space.
@@ -70,7 +74,8 @@ async def remove_present(space: RunningSpace, devices: Set[DeviceId]) -> None:
     await wait_while(lambda: _is_fetching(space), _FETCH_SECONDS)
     for device in sorted(devices):
         if device in view.other_devices:
-            await space.devices.revoke(device)
+            consent = consents[device] if consents else b""
+            await space.devices.revoke(device, consent=consent)
 
 
 def _is_fetching(space: RunningSpace) -> bool:

@@ -6,6 +6,7 @@ it get the same answer, and guesses of the access code are limited for each addr
 
 import hmac
 from collections.abc import AsyncIterator, Callable, Sequence
+from contextlib import suppress
 from typing import Final
 
 import msgspec
@@ -14,6 +15,7 @@ from crdt.confidential import Confidential
 from crdt.errors import ConflictError, NotFoundError, StoreError
 from crdt.ids import DeviceId, SpaceId
 from crdt.keys.crypto import Domain
+from crdt.roster.membership import outranking
 from crdt.roster.statement import consent_message
 from relay.database.mailbox import Mailbox
 from relay.mailbox.boxes import Boxes
@@ -99,6 +101,15 @@ class ClientPolicy(msgspec.Struct, frozen=True):
             return None if is_expected or is_new else RefusalCause.UNKNOWN
         is_out = member.is_removed and not state.roster.may_still_state(device)
         return RefusalCause.REMOVED if is_out else None
+
+    async def keep_outranking(
+        self, space: SpaceId, statements: Sequence[bytes]
+    ) -> None:
+        """Store the removals among `statements` that the recovery phrase has signed."""
+        with suppress(NotFoundError, StoreError):  # `may_enter` then gives the cause
+            async with self.access_control.spaces.opened(space) as found:
+                if kept := outranking(found.state.roster, statements):
+                    await found.keep_statements(kept)
 
     async def join(
         self, space: SpaceId, person_public_key: bytes, code: str

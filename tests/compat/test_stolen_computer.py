@@ -3,7 +3,13 @@
 from tests.compat.programs import TODAY, ask
 from tests.support.daemons.daemons import wait_until
 from tests.support.daemons.device_groups import standing, start
-from tests.support.daemons.households import attention, household, role_in, wait_node
+from tests.support.daemons.households import (
+    attention,
+    household,
+    role_in,
+    run,
+    wait_node,
+)
 from tests.support.daemons.spaces import in_space, join_space, listed, new_space
 
 
@@ -51,6 +57,41 @@ def test_a_removal_holds_at_a_relay(ending):
     wait_until(lambda: has(nas.api, "later"))
     assert standing(nas, laptop)["is_removed"]
     assert not standing(nas, desk)["is_removed"]
+
+
+def test_the_phrase_wins_at_a_relay_that_heard_the_thief_first(ending):
+    """The owner reaches only the relay, and the third computer learns of it there."""
+    house = ending.enter_context(household())
+    relay = TODAY.relay(ending, house.folder / "relay")
+    laptop = house.first("laptop")
+    desk, nas = house.further(laptop, "desk"), house.further(laptop, "nas")
+    TODAY.run(laptop.home, "relay", "add", relay.invitation)
+    wait_until(lambda: all(is_at_relay(each) for each in (laptop, desk, nas)))
+    desk.stop()
+    remove(laptop, desk)
+    laptop.api.put_node("by the thief")
+    wait_until(lambda: is_at_relay(laptop) and standing(nas, desk)["is_removed"])
+    laptop.stop()
+    nas.stop()
+
+    run(
+        start(desk),
+        "revoke",
+        "laptop",
+        "--yes",
+        "--phrase",
+        typed=house.words["laptop"],
+    )
+
+    desk.api.put_node("later")
+    wait_until(lambda: is_at_relay(desk))
+    desk.stop()
+    start(nas)
+    wait_until(lambda: has(nas.api, "later"))
+    assert standing(nas, laptop)["is_removed"]
+    start(laptop)
+    wait_until(lambda: "removed" in causes(laptop))
+    assert not has(laptop.api, "later")
 
 
 def test_a_removal_holds_for_a_member(ending):

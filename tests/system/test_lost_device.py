@@ -2,11 +2,12 @@
 
 import pytest
 
-from tests.compat.programs import TODAY
+from crdt.keys.phrase import new_phrase
 from tests.support.daemons.circle import found_circle
 from tests.support.daemons.command_line import CommandLine
-from tests.support.daemons.daemons import serving, wait_until
+from tests.support.daemons.daemons import make_home, serving, wait_until
 from tests.support.daemons.device_groups import devices, standing, start, wait_in_step
+from tests.support.daemons.households import run
 
 
 def remove(daemon, other):
@@ -14,6 +15,15 @@ def remove(daemon, other):
         "DELETE", f"/v1/devices/{standing(daemon, other)['id']}"
     )
     assert answer.status == 200, answer
+
+
+def overrule(daemon, other, words):
+    run(daemon, "revoke", other.home.name, "--yes", "--phrase", typed=words)
+
+
+def wait_in_circle(circle, daemon):
+    wait_until(lambda: daemon.api.request("GET", circle.route).status == 200)
+    wait_until(lambda: len(daemon.api.get(circle.route)["members"]) == 2)
 
 
 def attention(daemon):
@@ -61,14 +71,13 @@ def test_the_owner_is_told_if_the_thief_was_heard_first(tmp_path, is_senior):
             lambda: f"problem: {thief.home.name} removed this device" in attention(desk)
         )
 
-        assert ("recovery phrase" if is_senior else "remove second there") in attention(
-            desk
-        )
+        assert "revoke NAME --phrase" in attention(desk)
 
 
 @pytest.mark.parametrize("route", ["direct", "folder"])
-def test_a_device_that_heard_the_thief_first_says_so(tmp_path, route):
-    """Its advice shuts the thief out, and brings the owner's later note along."""
+def test_a_thief_who_was_heard_first_loses_to_the_phrase(tmp_path, route):
+    """Nothing is paired again, and the owner's later note comes along."""
+    words = make_home(tmp_path / "laptop").words
     with devices(tmp_path, "laptop", "second", "nas") as (desk, thief, nas):
         wait_in_step(desk, thief, nas)
         (stick := tmp_path / "stick").mkdir()
@@ -87,17 +96,80 @@ def test_a_device_that_heard_the_thief_first_says_so(tmp_path, route):
             CommandLine(desk.home).run("sync")
             desk.stop()
         start(nas)
-
         wait_until(lambda: "has itself removed second" in attention(nas))
+        if route == "folder":
+            nas.stop()
+            start(desk)
 
-        remove(nas, thief)
-        assert "has itself removed" not in attention(nas)
-        if route == "direct":
+        overrule(desk, thief, words)
+
+        if route == "folder":
+            CommandLine(desk.home).run("sync")
             desk.stop()
-        TODAY.join(nas, desk.home, "--again")
-        start(desk)
+            start(nas)
         wait_until(lambda: nas.api.request("GET", "/v1/nodes/later").status == 200)
-        assert standing(desk, thief)["is_removed"]
+        assert standing(nas, thief)["is_removed"]
+        assert not standing(nas, desk)["is_removed"]
+        assert "has itself removed" not in attention(nas)
+
+
+def test_the_phrase_brings_back_a_device_that_knows_of_its_removal(tmp_path):
+    """The first computer is stolen, and is heard by all devices and by a circle."""
+    words = make_home(tmp_path / "laptop").words
+    with (
+        devices(tmp_path, "laptop", "desk", "nas") as (thief, desk, nas),
+        serving(tmp_path / "friend") as friend,
+    ):
+        circle = found_circle([friend, thief], ["ben", "ada"])
+        wait_in_circle(circle, desk)
+        wait_in_circle(circle, nas)
+        wait_until(lambda: circle.get(1)["links"] == 3)
+        remove(thief, desk)
+        wait_until(lambda: "laptop removed this device" in attention(desk))
+        wait_until(lambda: circle.get(1)["in_step"])
+        nas.api.put_node("meanwhile")
+        wrong = desk.api.request(
+            "POST",
+            f"/v1/devices/{standing(desk, thief)['id']}/removal",
+            {"words": new_phrase(bytes(32))},
+        )
+        assert wrong.status == 422
+
+        overrule(desk, thief, words)
+
+        wait_until(lambda: "desk removed this device" in attention(thief))
+        desk.api.put_node("later")
+        wait_in_step(desk, nas)
+        assert desk.api.request("GET", "/v1/nodes/meanwhile").status == 200
+        assert thief.api.request("GET", "/v1/nodes/later").status == 404
+        desk.stop()
+        start(desk)
+        friend.api.request("PUT", f"{circle.route}/question", {"question": "Later?"})
+        wait_until(lambda: desk.api.get(circle.route)["question"] == "Later?")
+        assert thief.api.get(circle.route)["question"] == ""
+
+
+def test_a_circle_refuses_a_removed_computer_while_its_owner_is_away(tmp_path):
+    """The computer was off during its removal, and then reaches only the friend."""
+    with (
+        devices(tmp_path, "laptop", "stolen") as (desk, laptop),
+        serving(tmp_path / "friend") as friend,
+    ):
+        circle = found_circle([friend, desk], ["ben", "ada"])
+        wait_in_circle(circle, laptop)
+        laptop.stop()
+        wait_until(lambda: circle.get(1)["links"] == 1)
+        remove(desk, laptop)
+        wait_until(lambda: circle.get(1)["in_step"])
+        desk.stop()
+        friend.api.request("PUT", f"{circle.route}/question", {"question": "Later?"})
+
+        start(laptop)
+
+        wait_until(
+            lambda: "was removed" in (laptop.api.get(circle.route)["cause"] or "")
+        )
+        assert laptop.api.get(circle.route)["question"] == ""
 
 
 def test_a_removal_names_the_circles_and_stops_them(tmp_path):
@@ -110,12 +182,11 @@ def test_a_removal_names_the_circles_and_stops_them(tmp_path):
             found_circle([friend, laptop], ["ben", "ada"]),
             CommandLine(laptop.home),
         )
-        wait_until(lambda: sold.api.request("GET", circle.route).status == 200)
-        wait_until(lambda: len(sold.api.get(circle.route)["members"]) == 2)
+        wait_in_circle(circle, sold)
 
         said = line.run("revoke", "sold", "--yes").stdout
 
-        assert "post as you in: The old mill" in said
+        assert "refuse it in: The old mill" in said
         wait_until(lambda: "laptop removed this device" in attention(sold))
         friend.api.request("PUT", f"{circle.route}/question", {"question": "Later?"})
         wait_until(lambda: circle.get(1)["question"] == "Later?")

@@ -39,7 +39,7 @@ def device_counts(daemon, space):
 
 @pytest.mark.parametrize("role", ["admin", "writer", "reader"])
 def test_devices_follow_and_one_revoke_removes_them(house, role):
-    """The one that goes had brought the other in; an admin's daemon is enough."""
+    """The one that goes had brought the other in. No admin needs to be online."""
     ada, lost = house.first("ada"), house.first("bob")
     space = new_space(ada)
     join_space(ada, space, lost, "Bob", role)
@@ -50,8 +50,8 @@ def test_devices_follow_and_one_revoke_removes_them(house, role):
 
     said = run(desk, "revoke", "laptop", "--yes")
 
-    assert ("family: the removal is pending" in said) == (role != "admin")
-    assert ("attention.still_reads" in codes(desk)) == (role != "admin")
+    assert "family: it is not a member any more" in said
+    assert device_counts(desk, space) == {"Ada": 1, "Bob": 1}
     start(ada)
     wait_calm(ada, desk)
     assert device_counts(ada, space) == {"Ada": 1, "Bob": 1}
@@ -60,6 +60,31 @@ def test_devices_follow_and_one_revoke_removes_them(house, role):
     wait_until(lambda: "attention.removed" in codes(lost))
     assert not in_home(lost.home, "written afterwards", space=space)
     assert not in_home(ada.home, "private-desk", space=space)
+
+
+@pytest.mark.parametrize("role", ["admin", "writer"])
+def test_the_phrase_regains_a_space_whose_members_heard_the_thief_first(house, role):
+    """The owner's only other computer comes back, and the stolen one is out."""
+    ada, stolen = house.first("ada"), house.first("bob")
+    space = new_space(ada)
+    join_space(ada, space, stolen, "Bob", role)
+    desk = house.further(stolen, "desk")
+    wait_role(desk, space, role)
+    wait_calm(ada, stolen, desk)
+    run(stolen, "revoke", "desk", "--yes")
+    wait_until(lambda: device_counts(ada, space) == {"Ada": 1, "Bob": 1})
+    wait_role(desk, space, "removed")
+    stolen.stop()
+
+    run(desk, "revoke", "laptop", "--yes", "--phrase", typed=house.words["bob"])
+
+    wait_role(desk, space, role)
+    wait_calm(ada, desk)
+    in_space(ada, space).put_node("later", "written afterwards")
+    wait_node(desk, space, "later")
+    start(stolen)
+    wait_role(stolen, space, "removed")
+    assert not in_home(stolen.home, "written afterwards", space=space)
 
 
 def test_a_device_that_a_thief_brought_in_goes_too(house):

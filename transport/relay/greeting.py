@@ -72,6 +72,12 @@ class EnterSpace(msgspec.Struct, frozen=True, array_like=True, tag=0):
     """Admits a recovered device that the relay's roster lacks; None if paired."""
 
 
+class ReturnToSpace(EnterSpace, frozen=True, tag=9):
+    """As `EnterSpace`, for a device that the relay takes for removed. A `StatementPage`
+    follows, with a removal that is signed with the recovery phrase.
+    """
+
+
 class JoinSpace(Confidential, frozen=True, array_like=True, tag=1):
     """A person wants the relay to keep a space."""
 
@@ -198,7 +204,13 @@ class VisitRefused(msgspec.Struct, frozen=True, array_like=True, tag=4):
 
 MeetingWish: TypeAlias = MeetDevices | MeetMembers | OfferPairing | SeekPairing
 Visit: TypeAlias = (
-    EnterSpace | JoinSpace | RecoverSpaces | EnterBox | EnterAttachments | MeetingWish
+    EnterSpace
+    | ReturnToSpace
+    | JoinSpace
+    | RecoverSpaces
+    | EnterBox
+    | EnterAttachments
+    | MeetingWish
 )
 VisitAnswer: TypeAlias = (
     SpaceEntered

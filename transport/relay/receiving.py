@@ -27,6 +27,7 @@ from transport.relay.allowances import (
     attachments_account,
 )
 from transport.relay.greeting import (
+    MAX_ANSWER_BYTES,
     MAX_PAGE_BYTES,
     MAX_PAGE_STATEMENTS,
     MAX_VISIT_BYTES,
@@ -45,6 +46,7 @@ from transport.relay.greeting import (
     RefusalCause,
     RelayConsent,
     RelayWelcome,
+    ReturnToSpace,
     SeekPairing,
     Signer,
     SpaceEntered,
@@ -53,6 +55,7 @@ from transport.relay.greeting import (
     Visit,
     VisitAnswer,
     VisitRefused,
+    read_answer,
     read_visit,
     sign_exporter,
     verify_exporter,
@@ -148,6 +151,11 @@ class AccessPolicy(Protocol):
         The key is that of the person who has enrolled the device, None if it shows no
         enrolment.
         """
+
+    async def keep_outranking(
+        self, space: SpaceId, statements: Sequence[bytes]
+    ) -> None:
+        """Store the removals among `statements` that the recovery phrase has signed."""
 
     async def join(
         self, space: SpaceId, person_public_key: bytes, code: str
@@ -272,6 +280,11 @@ class _Handshake:
             await self._answer(VisitRefused(RefusalCause.UNKNOWN))
             return None
         refusal = await self._policy.may_enter(space, device, person)
+        if isinstance(visit, ReturnToSpace) and refusal in {None, RefusalCause.REMOVED}:
+            page = read_answer(await self._connection.receive(MAX_ANSWER_BYTES))
+            if isinstance(page, StatementPage):
+                await self._policy.keep_outranking(space, page.statements)
+            refusal = await self._policy.may_enter(space, device, person)
         if refusal is not None:
             await self._answer(VisitRefused(refusal))
             return None

@@ -38,6 +38,7 @@ from transport.relay.greeting import (
     RecoverSpaces,
     RelayConsent,
     RelayWelcome,
+    ReturnToSpace,
     SeekPairing,
     Signer,
     SpaceEntered,
@@ -80,14 +81,24 @@ async def enter(
     space: SpaceId,
     identity: Identity,
     note_allowances: NoteAllowances = lambda _: None,
+    *,
+    outranking: tuple[bytes, ...] = (),
 ) -> Link:
     """Return a link to a relay of the space, or raise `RelayError`.
 
     `note_allowances` is told what the relay lets the person's circles use. Without
     a key, any relay at the address will do; `link.peer` says which one it is.
+    `outranking` are statements that make this device's removal void.
     """
     socket = await WebSocket.connect(address.url)
-    return await enter_over(socket, relay_public_key, space, identity, note_allowances)
+    return await enter_over(
+        socket,
+        relay_public_key,
+        space,
+        identity,
+        note_allowances,
+        outranking=outranking,
+    )
 
 
 async def enter_box(
@@ -186,6 +197,8 @@ async def enter_over(
     space: SpaceId,
     identity: Identity,
     note_allowances: NoteAllowances = lambda _: None,
+    *,
+    outranking: tuple[bytes, ...] = (),
 ) -> Link:
     """Return a sync link to a relay over an open socket; see `enter`."""
     async with _visit(socket) as visit:
@@ -193,8 +206,12 @@ async def enter_over(
             raise RelayError(RelayFailure.NOT_PROVED)
         key = identity.signing_key()
         signature = sign_exporter(key, Signer.DEVICE, visit.exporter, space)
-        enrolment = identity.enrolment
-        await visit.send(EnterSpace(space, identity.public_key, signature, enrolment))
+        kind = ReturnToSpace if outranking else EnterSpace
+        await visit.send(
+            kind(space, identity.public_key, signature, identity.enrolment)
+        )
+        if outranking:
+            await visit.send(StatementPage(space, outranking))
         match await visit.answer():
             case SpaceEntered(allowances):
                 note_allowances(allowances)
@@ -291,7 +308,7 @@ class _Visit(msgspec.Struct, frozen=True):
         signature = sign_exporter(key, Signer.DEVICE, self.exporter, space)
         return SpaceProof(space, identity.public_key, signature)
 
-    async def send(self, visit: Visit) -> None:
+    async def send(self, visit: Visit | StatementPage) -> None:
         await self.connection.send(msgspec.msgpack.encode(visit))
 
     async def answer(self) -> VisitAnswer:

@@ -6,6 +6,7 @@ from typing import Final, Literal
 import msgspec
 from aiohttp import web
 
+from crdt.confidential import Confidential
 from crdt.errors import InvalidError
 from crdt.ids import DeviceId, format_id, parse_id
 from crdt.roster.member_names import name_of_device
@@ -15,6 +16,7 @@ from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
 from daemon.attachments.delivery import SyncAttachments
 from daemon.formats.timestamps import format_time
+from daemon.spaces.choices import regain_spaces
 from daemon.spaces.person import PersonSpaces
 from daemon.spaces.revoking import invited_by, pending_revocations
 from daemon.sync.devices.file_status import AttachmentCounts
@@ -87,7 +89,7 @@ class RevokedDevice(DeviceDocument, frozen=True):
     """The person's other devices that the removed device paired; they stay."""
     spaces: list[RevokedInSpace] = msgspec.field(default_factory=list)
     circles: list[NamedId] = msgspec.field(default_factory=list)
-    """The person's circles. The removed device has the keys to act in them."""
+    """The person's circles. They refuse the device, but it has the person's keys."""
 
 
 class DeviceList(msgspec.Struct, frozen=True):
@@ -123,6 +125,12 @@ class DevicePatch(Request, frozen=True):
     """The new name of a device."""
 
     name: str
+
+
+class RemovalPhrase(Confidential, Request, frozen=True):
+    """The recovery phrase that signs a removal. It is not stored."""
+
+    words: str
 
 
 class PeerAddress(Request, frozen=True):
@@ -242,10 +250,28 @@ async def patch_device(call: Call, body: DevicePatch) -> web.Response:
 @route("DELETE /v1/devices/{id}", "Remove a device permanently", {200: RevokedDevice})
 async def delete_device(call: Call) -> web.Response:
     """Remove a device permanently, a personal one from the shared spaces too."""
+    return await _revoke(call, None)
+
+
+@route(
+    "POST /v1/devices/{id}/removal",
+    "Remove a device with the recovery phrase",
+    {200: RevokedDevice},
+)
+async def post_removal(call: Call, body: RemovalPhrase) -> web.Response:
+    """Remove a device so that it cannot undo that, even if it has removed this one."""
+    return await _revoke(call, body.words)
+
+
+async def _revoke(call: Call, words: str | None) -> web.Response:
     service, device = call.service, device_of(call)
-    document = device_document(await service.devices.revoke(device))
+    document = device_document(await service.devices.revoke(device, words=words))
     revoked = RevokedDevice(**msgspec.structs.asdict(document))
     if not service.is_shared and not service.mesh.view.is_relay(device):
+        if words is not None:
+            async with service.coordinator.changing() as person:
+                await regain_spaces(person, words)
+        await service.circles.remove_own_devices()
         await service.coordinator.wait_settled(_REVOKE_SECONDS)
         person = service.coordinator.person
         revoked.paired.extend(invited_by(person, service, device))

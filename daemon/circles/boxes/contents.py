@@ -82,7 +82,9 @@ class BoxContents:
             except (PeerError, ValueError):
                 continue  # a member of the circle corrupted it
         gone: set[bytes] = set()
-        for kind in sorted(opened.keys() & set(self._kinds())):
+        for kind in sorted(opened):
+            if kind not in self._kinds():  # the statements may have changed that
+                continue
             await self._records.keep(kind, list(opened[kind].values()), self._origin)
             gone.update(
                 name

@@ -308,6 +308,11 @@ class Circles(RunningPart, MeshListener):
         for circle in self._circles.values():
             circle.participation.check_now()
 
+    async def remove_own_devices(self) -> None:
+        """Tell each circle which devices this person has removed."""
+        for circle in list(self._circles.values()):
+            await circle.participation.remove_own_devices()
+
     def greeting(self) -> Iterable[AnnouncedCircles]:
         """Return frames that describe the circles to the person's other devices."""
         return announcements(each.own for each in self._circles.values())
@@ -380,7 +385,11 @@ class Circles(RunningPart, MeshListener):
 
     async def _open(self, stored: StoredCircle) -> Circle:
         records = await open_circle(
-            self._store, stored, self._identity, self._deps.clocks
+            self._store,
+            stored,
+            self._identity,
+            self._deps.clocks,
+            self._deps.removals().generation,
         )
         circle = Circle(stored, records, self._circle_deps)
         circle.participation.pause(is_paused=self._is_paused)

@@ -1,7 +1,7 @@
 """Lists the devices of a circle's members, by their cards.
 
-Rule: a card counts as long as its author is a member. This person's own cards always
-count, even before this device has the roster.
+Rule: a card counts as long as its author is a member, and has not removed the device.
+This person's own cards count even before this device has the roster.
 """
 
 from collections.abc import Container, Iterable, Mapping
@@ -27,15 +27,24 @@ class KnownDevice(msgspec.Struct, frozen=True):
 
 
 def directory(
-    cards: Iterable[Card], present: Container[AuthorKey], me: AuthorKey
+    cards: Iterable[Card],
+    present: Container[AuthorKey],
+    me: AuthorKey,
+    removed: Container[tuple[AuthorKey, DeviceId]] = (),
 ) -> Directory:
     """Return the devices of present members and of this person."""
+    # A device that gets a new signing key keeps its HPKE key.
+    newest = {
+        (card.author, card.hpke_key): card
+        for card in sorted(cards, key=lambda each: (each.sequence, each.id))
+        if card.author == me or card.author in present
+    }
     return {
         card.device: KnownDevice(
             card.device, card.author, card.device_key, card.hpke_key, card.addresses
         )
-        for card in sorted(cards, key=lambda each: (each.sequence, each.id))
-        if card.author == me or card.author in present
+        for card in newest.values()
+        if (card.author, card.device) not in removed
     }
 
 

@@ -6,7 +6,8 @@ the statements that it lacks: by them it may learn that its person was removed.
 Specification: docs/protocol/signalling.md, "Introduction in a circle".
 
 Rule: cards and statements are signed, so anybody may deliver them. Only present and
-former members get an answer, and former ones only the statements up to their removal.
+former members get an answer. Former ones and removed devices get only the statements up
+to their removal.
 """
 
 from collections.abc import Callable
@@ -22,7 +23,7 @@ from crdt.errors import PeerError, StoreError
 from crdt.ids import DeviceId
 from crdt.keys.crypto import open_sealed, seal_to
 from crdt.roster.circle_keys import CircleIdentity
-from crdt.roster.circle_roster import is_present, person
+from crdt.roster.circle_roster import is_present, person, removed_devices
 from daemon.circles.members.directory import KnownDevice
 from daemon.circles.records.records import CircleRecords
 from daemon.sync.connections.shown_statements import (
@@ -31,6 +32,7 @@ from daemon.sync.connections.shown_statements import (
     Heads,
     decode_answered,
     lacking,
+    with_ancestors,
 )
 
 _ASKED: Final = b"fractality/1 circle introduction\0"
@@ -103,19 +105,24 @@ class CircleIntroductions:
         try:
             asked = read_msgpack(_DECODER, self._opened(_ASKED, sealed), COMPLAINT)
             card = decode_card(asked.card)
-            is_of_circle = card.circle == self._who.circle
-            member = person(self._records.roster, card.author) if is_of_circle else None
+            roster, is_of_circle = self._records.roster, card.circle == self._who.circle
+            member = person(roster, card.author) if is_of_circle else None
             if member is None or not self._may_answer():
                 return None
             verify_card(card)
-            if not member.is_removed:
+            removal = removed_devices(roster).get((card.author, card.device))
+            if not member.is_removed and removal is None:
                 await self._records.keep(ItemKind.CARD, [asked.card])
         except (PeerError, StoreError):
             return None
+        shown = self._records.roster.statements
+        if removal is not None:
+            past = with_ancestors(shown, frozenset({removal}))
+            shown = tuple(each for each in shown if each.hash in past)
         encoded = lacking(
-            self._records.roster.statements,
+            shown,
             frozenset(asked.heads),
-            member.device if member.is_removed else None,
+            member.device if member.is_removed and removal is None else None,
         )
         return seal_to(card.hpke_key, self._info(_ANSWERED, card.device), encoded)
 

@@ -126,6 +126,7 @@ def circle_health(
         Facts(
             has_left=is_left,
             is_removed=own is not None and own.is_removed,
+            is_device_removed=participation.is_removed,
             is_paused=participation.is_paused,
             others=len(records.members - {records.author}),
             devices=len(participation.known.keys() - {records.identity.device.device}),

@@ -6,6 +6,8 @@ Everything here runs on the event loop. Rules of this file:
    is pending. So failures are retried.
 2. A member who leaves or is removed learns it over the open connections, which are then
    closed. The same applies to this person.
+3. Nothing is exchanged with a device that its person has removed. It learns of that by
+   an introduction or in a mailbox, and pauses.
 """
 
 import asyncio
@@ -22,10 +24,15 @@ from crdt.circle_records.card import Card, decode_card, make_card, newest, verif
 from crdt.circle_records.items import ItemKind
 from crdt.errors import FractalityError, PeerError
 from crdt.ids import CircleId, DeviceId
-from crdt.keys.crypto import KEY_BYTES
+from crdt.keys.crypto import KEY_BYTES, SigningKey, device_id
 from crdt.roster.circle_duties import Duty, duties, fulfil
-from crdt.roster.circle_keys import CircleIdentity
-from crdt.roster.circle_roster import is_present, person
+from crdt.roster.circle_keys import CircleIdentity, device_seed
+from crdt.roster.circle_roster import (
+    is_present,
+    person,
+    remove_devices,
+    removed_devices,
+)
 from daemon.circles.boxes.circle_boxes import BoxUse, CircleBoxes
 from daemon.circles.boxes.circle_relays import (
     CircleRelay,
@@ -73,6 +80,14 @@ _REST_SECONDS: Final = 60.0
 _SUM_BYTES: Final = 32
 
 
+class PersonalRemovals(msgspec.Struct, frozen=True):
+    """The devices that were removed from the personal space."""
+
+    devices: frozenset[DeviceId] = frozenset()
+    generation: int = 0
+    """How many removals were signed with the recovery phrase."""
+
+
 class ParticipationDeps(msgspec.Struct, frozen=True):
     """Functions of this device that all circles need."""
 
@@ -88,6 +103,8 @@ class ParticipationDeps(msgspec.Struct, frozen=True):
     meet: MeetAtRelay | None = None
     internet: Internet = msgspec.field(default_factory=Internet)
     outer_addresses: Callable[[], Sequence[str]] = tuple
+    removals: Callable[[], PersonalRemovals] = PersonalRemovals
+    """Returns which devices this person has removed."""
 
     def places(self, circle: CircleId, named: Iterable[str] = ()) -> tuple[str, ...]:
         """Return where members of a circle reach this device: addresses, then relays.
@@ -120,7 +137,9 @@ class Participation(RunningPart):
         self._owed: dict[Duty, int] = {}
         self._differing: set[DeviceId] = set()
         self._joined_ms: int | None = None
-        self.is_paused = False
+        self._is_paused = False
+        self._removed = removed_devices(records.roster)
+        self._removals_told = PersonalRemovals()
         self.ended: Final = asyncio.Event()
         """Set once this person has left or was removed, and another member or device
         knows it.
@@ -177,6 +196,16 @@ class Participation(RunningPart):
         return self._own.get(self._me)
 
     @property
+    def is_removed(self) -> bool:
+        """Whether another device of this person has removed this one."""
+        return (self._author, self._me) in self._removed
+
+    @property
+    def is_paused(self) -> bool:
+        """Whether this device exchanges no records."""
+        return self._is_paused or self.is_removed
+
+    @property
     def own_cards(self) -> Sequence[Card]:
         """The newest cards of this person's devices."""
         return newest(self._own.values())
@@ -220,7 +249,7 @@ class Participation(RunningPart):
 
     def pause(self, *, is_paused: bool) -> None:
         """Stop exchanging records, or resume; links stay, so that peers are told."""
-        self.is_paused = is_paused
+        self._is_paused = is_paused
         self.sessions.announce_state()
         self.boxes.check_now()
 
@@ -252,6 +281,8 @@ class Participation(RunningPart):
         for device, each in self._known.items():
             if each.author in change.gone and each.author != self._author:
                 self._leaving[device] = until_ms
+        if change.are_members_changed:
+            self._follow_removed_devices()
         if change.are_members_changed or change.kind is ItemKind.CARD:
             self._follow()
         if change.kind in (ItemKind.CONTRIBUTION, ItemKind.REPLY):
@@ -269,10 +300,23 @@ class Participation(RunningPart):
     def _find(self, device: DeviceId) -> KnownDevice | None:
         return self._known.get(device)
 
+    def _follow_removed_devices(self) -> None:
+        """End the sessions with removed devices, and pause if this is one."""
+        was_removed = self.is_removed
+        self._removed = removed_devices(self._records.roster)
+        for device in filter(self._is_removed_device, self.sessions.peers):
+            self.sessions.stop(device, CircleEnd.REMOVED)
+        if self.is_removed != was_removed:
+            self.pause(is_paused=self._is_paused)
+
+    def _is_removed_device(self, device: DeviceId) -> bool:
+        each = self._known.get(device)
+        return each is not None and (each.author, device) in self._removed
+
     def _follow(self) -> None:
         """Update the known devices after a change of members or cards."""
         cards = (*self._records.sets.cards, *self._own.values())
-        known = directory(cards, self._records.members, self._author)
+        known = directory(cards, self._records.members, self._author, self._removed)
         self._known = with_leaving(known, self._known, self._leaving)
         self.connecting.update_devices(self._known)
         self._is_due.set()
@@ -306,15 +350,15 @@ class Participation(RunningPart):
 
     def _may_have(self, device: DeviceId, kind: ItemKind) -> bool:
         """Whether a device may get and send items of a kind."""
-        if kind is ItemKind.STATEMENT:
-            return True
         each = self._known.get(device)
-        return each is not None and not each.is_removed and not self._is_gone()
+        if each is None or self.is_removed:
+            return False
+        return kind is ItemKind.STATEMENT or not (each.is_removed or self._is_gone())
 
     def _box_use(self) -> BoxUse:
         """Return which records this person may exchange through mailboxes."""
         kinds = (ItemKind.STATEMENT,) if self._is_gone() else tuple(ItemKind)
-        return BoxUse(kinds, self.is_paused)
+        return BoxUse(() if self.is_removed else kinds, self.is_paused)
 
     def _report(self, device: DeviceId, news: CircleNews) -> None:
         if not isinstance(news, SignalReceived):
@@ -349,6 +393,7 @@ class Participation(RunningPart):
             if self._is_known_to_be_gone():
                 self.ended.set()
             return
+        await self.remove_own_devices()
         await self._renew_card()
         await self._fulfil()
         await self._records.add_due_replies()
@@ -385,6 +430,24 @@ class Participation(RunningPart):
                 if each.author != self._author
             )
         )
+
+    async def remove_own_devices(self) -> None:
+        """Remove from the circle the devices that left the personal space."""
+        removals, author = self._deps.removals(), self._who.author
+        is_member = is_present(self._records.roster, self._author)
+        if removals == self._removals_told or self.is_removed or not is_member:
+            return
+        devices = {
+            device_id(SigningKey(device_seed(author, each, generation)).public_key)
+            for each in removals.devices
+            for generation in range(removals.generation + 1)
+        }
+        if new := [e for e in devices if (self._author, e) not in self._removed]:
+            await self._records.add_statement(
+                lambda roster, author, _: remove_devices(roster, author, new)
+            )
+        else:
+            self._removals_told = removals
 
     async def _renew_card(self) -> None:
         """Make a new card if the addresses changed, and give it to the members."""

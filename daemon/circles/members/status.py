@@ -54,6 +54,7 @@ class Facts(msgspec.Struct, frozen=True):
 
     has_left: bool = False
     is_removed: bool = False
+    is_device_removed: bool = False
     is_paused: bool = False
     others: int = 0
     """How many other members there are."""
@@ -155,6 +156,16 @@ def _of_this_person(facts: Facts) -> HealthReport | None:
                 "circle_sync.removed.fix",
                 "Your own notes stay as they are; the members drop what you published."
                 " You cannot join it again.",
+            ),
+        )
+    if facts.is_device_removed:
+        return HealthReport(
+            CircleHealth.PAUSED,
+            Message("circle_sync.device_removed", "paused: this device was removed"),
+            Message(
+                "circle_sync.device_removed.fix",
+                "If a thief did that, remove the stolen device with your recovery"
+                " phrase. Then restart Fractality.",
             ),
         )
     if facts.is_paused:

@@ -45,14 +45,19 @@ async def begin_circle(
 
 
 async def open_circle(
-    store: CircleStore, stored: StoredCircle, identity: Identity, clocks: Clocks
+    store: CircleStore,
+    stored: StoredCircle,
+    identity: Identity,
+    clocks: Clocks,
+    generation: int = 0,
 ) -> CircleRecords:
     """Read a circle's records from the store.
 
-    `identity` is that of this device; its identity in the circle follows from it.
+    `identity` is that of this device; its identity in the circle follows from it, and
+    from the `generation` of its keys.
     """
     founding = decode_founding(stored.founding, stored.id)
-    own = circle_identity(identity, founding)
+    own = circle_identity(identity, founding, generation=generation)
 
     def read(connection: Connection) -> RecordSets:
         statements = read_circle_statements(connection, stored.id)

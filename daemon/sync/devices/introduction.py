@@ -11,8 +11,8 @@ Rules of this file:
 1. Only present and former members get an answer.
 2. Anybody who knows this device's key can ask, also a device that was removed. So the
    event loop judges each request by the roster that it knows. The owner's thread gets
-   only new statements of the asking device itself, unless that was removed, and only
-   at a limited rate.
+   only new statements of the asking device itself, and only at a limited rate. If that
+   was removed, they must lead to a removal that is signed with the recovery phrase.
 """
 
 from collections.abc import Callable, Sequence
@@ -25,7 +25,7 @@ from crdt.errors import PeerError, StoreError
 from crdt.ids import DeviceId
 from crdt.keys.crypto import open_sealed, seal_to
 from crdt.keys.identity import Identity
-from crdt.roster.membership import RosterChange
+from crdt.roster.membership import RosterChange, outranking
 from crdt.roster.roster import Roster
 from crdt.roster.statement import Statement, decode_statement, statement_hash
 from crdt.roster.statement_kinds import Enrol
@@ -176,6 +176,7 @@ class Introductions:
             await self._receive(own_statements(roster, person, device, new))
         elif roster.removers(device) and self._ignored_rates.take(device, now_ms):
             self._ignored(asked.statements)
+            await self._receive(tuple(outranking(roster, asked.statements)))
 
     async def _receive(self, statements: tuple[bytes, ...]) -> None:
         known = self._roster().hashes

@@ -1,6 +1,7 @@
 """Reports on the person's devices for the API, and executes its sync commands."""
 
 from collections.abc import Callable, Collection, Sequence
+from functools import partial
 from typing import Final
 
 import msgspec
@@ -234,13 +235,16 @@ class Overview(msgspec.Struct, frozen=True):
             device, lambda replica: rename_device(replica, device, name, self.wall_ms())
         )
 
-    async def revoke(self, device: DeviceId) -> DeviceReport:
-        """Remove a device for good; raises a `RefusedError`."""
+    async def revoke(
+        self, device: DeviceId, *, consent: bytes = b"", words: str | None = None
+    ) -> DeviceReport:
+        """Remove a device for good: as an admin, with its `consent`, or with the
+        `words` of the recovery phrase. Raises a `RefusedError`.
+        """
+        entropy = None if words is None else parse_phrase(words)
+        remove = partial(remove_device, consent=consent, entropy=entropy)
         return await self._state(
-            device,
-            lambda replica: remove_device(
-                replica, device, self.randomness, self.wall_ms()
-            ),
+            device, lambda each: remove(each, device, self.randomness, self.wall_ms())
         )
 
     def try_address(self, text: str) -> str:

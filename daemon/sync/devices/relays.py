@@ -30,6 +30,7 @@ from daemon.core.clocks import Clocks
 from daemon.core.home.migrations.upgrade import check_enrolled
 from daemon.core.writer.owner import Owner
 from daemon.sync.connections.calling import Reached
+from daemon.sync.connections.shown_statements import fitting, with_ancestors
 from daemon.sync.devices.roster_upkeep import remove_device, rename_device
 from daemon.sync.devices.sync_port import STATEMENTS_AT_ONCE
 from daemon.sync.store_and_forward.statements import ask_statements
@@ -87,6 +88,18 @@ class RelayVisits(msgspec.Struct, frozen=True):
 
     async def call(self, relay: Member) -> Reached | FailedDial:
         """Connect to a relay of the roster; return the connection or the failure."""
+        reached, roster = await self._enter(relay), self.owner.replica.roster
+        removals = frozenset(each.hash for each in roster.removals_by_phrase)
+        if reached != FailedDial(RelayFailure.REMOVED) or not removals:
+            return reached
+        # The relay has heard a thief first. It lacks only the newest statements.
+        past = with_ancestors(roster.statements, removals)
+        newest = [e.encoded for e in reversed(roster.statements) if e.hash in past]
+        return await self._enter(relay, fitting(newest)[::-1])
+
+    async def _enter(
+        self, relay: Member, outranking: tuple[bytes, ...] = ()
+    ) -> Reached | FailedDial:
         address = relay_address(self.owner.replica.keys, relay)
         if address is None:
             return FailedDial(FailureCause.NO_ADDRESS)
@@ -100,6 +113,7 @@ class RelayVisits(msgspec.Struct, frozen=True):
                 self.space,
                 self.identity,
                 lambda given: self.allowances.update({relay.device: given}),
+                outranking=outranking,
             )
         except RelayError as error:
             return FailedDial(error.failure)

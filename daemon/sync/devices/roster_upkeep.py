@@ -5,13 +5,14 @@ conflict.
 """
 
 from collections.abc import Iterable, Sequence
+from functools import partial
 from typing import Final
 
 from msgspec.structs import replace
 
 from crdt.errors import ConflictError, InvalidError, NotFoundError
 from crdt.ids import DeviceId, has_control_characters
-from crdt.keys.crypto import KEY_BYTES, Randomness, person_keys
+from crdt.keys.crypto import KEY_BYTES, PersonKeys, Randomness, person_keys
 from crdt.keys.identity import MAX_NAME_BYTES, Identity, enrol
 from crdt.keys.space_keys import SpaceKeys
 from crdt.replica.replica import Replica
@@ -20,6 +21,7 @@ from crdt.roster.authoring import (
     grant,
     make_statement,
     remove,
+    remove_by_phrase,
     rename,
     rotate,
 )
@@ -114,15 +116,7 @@ def found_roster(replica: Replica, entropy: bytes, now_ms: int) -> RosterChange:
     Raises `InvalidError` if they are another person's, and `ConflictError` if there is
     a roster.
     """
-    person = person_keys(entropy)
-    if person.signing_key.public_key != replica.identity.person_public_key:
-        raise InvalidError(
-            "words",
-            Message(
-                "phrase.of_another_person",
-                "must be your recovery phrase; this one is another person's",
-            ),
-        )
+    person = _person_of(replica, entropy)
     if replica.roster.heads:
         raise ConflictError(
             Message(
@@ -138,12 +132,33 @@ def found_roster(replica: Replica, entropy: bytes, now_ms: int) -> RosterChange:
     return replica.make_statement(founding, now_ms)
 
 
+def _person_of(replica: Replica, entropy: bytes) -> PersonKeys:
+    """Return the keys of the space's recovery phrase; `InvalidError` for another."""
+    person = person_keys(entropy)
+    if person.signing_key.public_key != replica.identity.person_public_key:
+        raise InvalidError(
+            "words",
+            Message(
+                "phrase.of_another_person",
+                "must be your recovery phrase; this one is another person's",
+            ),
+        )
+    return person
+
+
 def remove_device(
-    replica: Replica, device: DeviceId, randomness: Randomness, now_ms: int
+    replica: Replica,
+    device: DeviceId,
+    randomness: Randomness,
+    now_ms: int,
+    *,
+    consent: bytes = b"",
+    entropy: bytes | None = None,
 ) -> RosterChange:
     """Remove a device for good, and begin a new epoch, in one statement.
 
-    Raises `NotFoundError` or `ConflictError`.
+    It is signed with the recovery phrase if that is given as `entropy`. `consent` is
+    the device's `removal_consent`. Raises a `RefusedError`.
     """
     member = replica.roster.member(device)
     if member is None:
@@ -152,7 +167,7 @@ def remove_device(
             "There is no such device; 'fractality devices' lists them.",
         )
         raise NotFoundError(message)
-    if member.is_removed:
+    if member.is_removed and entropy is None:
         message = Message(
             "device.already_removed",
             "The device was removed before; nothing was changed.",
@@ -164,13 +179,13 @@ def remove_device(
             "A device cannot remove itself; nothing was changed. Do it on another one.",
         )
         raise ConflictError(message)
-    secret = randomness(KEY_BYTES)
-    cut = replica.heads.get(device, EMPTY_CHAIN)
+    removal = partial(remove, consent=consent)
+    if entropy is not None:
+        person = _person_of(replica, entropy).signing_key
+        removal = partial(remove_by_phrase, person=person)
+    cut, secret = replica.heads.get(device, EMPTY_CHAIN), randomness(KEY_BYTES)
     return replica.make_statement(
-        lambda roster, identity, keys: remove(
-            roster, identity, keys, device, cut=cut, new_epoch_secret=secret
-        ),
-        now_ms,
+        partial(removal, device=device, cut=cut, new_epoch_secret=secret), now_ms
     )
 
 

@@ -323,9 +323,8 @@ def explain_removal(removers: str) -> tuple[str, str]:
         Message(
             "sync.removed_by.fix",
             "Its notes are still here. If you did that, pair it again: fractality join"
-            " CODE --again. If a thief did, come back with your recovery phrase, and"
-            " remove that device. The manual has the steps, under 'If a thief removes"
-            " your devices'.",
+            " CODE --again. If a thief did, remove that device with your recovery"
+            " phrase: fractality revoke NAME --phrase",
         ),
     )
 
@@ -341,8 +340,8 @@ def explain_ignored_removal(removed: str, member: str) -> tuple[str, str]:
         ),
         Message(
             "sync.removal_ignored.fix",
-            "If {removed} is the stolen one, all is well. If {member} is, remove it"
-            " here. Then pair {removed} again: fractality join CODE --again",
+            "If {removed} is the stolen one, all is well. If {member} is, remove it on"
+            " {removed} with your recovery phrase: fractality revoke NAME --phrase",
             removed=removed,
             member=member,
         ),
@@ -360,8 +359,8 @@ def explain_dispute(removers: str) -> tuple[str, str]:
         ),
         Message(
             "sync.removal_disputed.fix",
-            "If it lists this device as removed, remove {names} there. Then pair this"
-            " device again: fractality join CODE --again",
+            "If {names} is stolen, remove it again with your recovery phrase:"
+            " fractality revoke NAME --phrase",
             names=removers,
         ),
     )

@@ -19,7 +19,7 @@ from crdt.errors import DiskFullError, MalformedError
 from crdt.ids import DeviceId
 from crdt.replica.checkpoint_reader import InstalledPart
 from crdt.replica.replica import Replica
-from crdt.roster.membership import RosterChange, heard_from
+from crdt.roster.membership import RosterChange, heard_from, outranking
 from crdt.vectors import MAX_SEQUENCE, VersionVector
 from daemon.core.memory import uncollected
 from daemon.core.writer.owner import Owner
@@ -167,14 +167,16 @@ class ReplicaOfPeer(msgspec.Struct, frozen=True):
         """Check and store statements, a few at a time, so that others get their turn.
 
         Hostile devices can make statements that take long to judge. Meanwhile a person
-        must be able to remove them. Nothing of a removed device reaches the store.
+        must be able to remove them. Of a removed device, only a removal that is signed
+        with the recovery phrase reaches the store.
         """
-        if not self.deps.may_hand_in(self.peer):
+        is_heard = self.deps.may_hand_in(self.peer)
+        if not is_heard:
             self.deps.note_ignored(statements)
-            return self.deps.roster_state(self.peer)
+            statements = outranking(self.owner.replica.roster, statements)
 
         def receive(some: Sequence[bytes], replica: Replica) -> RosterChange:
-            heard = heard_from(self.peer, replica.roster, some)
+            heard = heard_from(self.peer, replica.roster, some) if is_heard else some
             return replica.receive_statements(heard, self.wall_ms())
 
         changes = list[RosterChange]()

@@ -5,6 +5,7 @@ import { ask } from "../api/client.ts";
 import type { DeviceDocument } from "../api/schema.ts";
 import type { SpaceId } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
+import { WordsField } from "../first_run/form.tsx";
 import { Question } from "../shell/dialogs.tsx";
 import { tell } from "../shell/notice.tsx";
 import { spaceName } from "../shell/space_names.ts";
@@ -22,10 +23,16 @@ export function Removal({ space, device, onRemoved, onClose }: RemovalProps) {
   const all = useAnswer("GET /v1/circles", {}).value?.items ?? [];
   const circles = space === null ? all.filter((each) => each.state === "active") : [];
   const [leaves, setLeaves] = useState(false);
+  const own = useAnswer("GET /v1/devices", { space }).value?.items.find((each) => each.is_this);
+  const needsPhrase = space === null && own?.is_removed === true;
+  const [phrase, setPhrase] = useState("");
   const { only_there: onlyThere } = device.attachments;
   const lost = onlyThere > 0 ? [words.files.onlyThere(device.name, onlyThere)] : [];
   const remove = async () => {
-    await ask("DELETE /v1/devices/{id}", { space, path: { id: device.id } });
+    const path = { id: device.id };
+    await (needsPhrase
+      ? ask("POST /v1/devices/{id}/removal", { path, body: { words: phrase } })
+      : ask("DELETE /v1/devices/{id}", { space, path }));
     if (space === null) {
       tell(words.removed(device.name));
     }
@@ -45,6 +52,12 @@ export function Removal({ space, device, onRemoved, onClose }: RemovalProps) {
       onClose={onClose}
       onYes={remove}
     >
+      {needsPhrase && (
+        <>
+          <p>{words.removeByPhrase}</p>
+          <WordsField value={phrase} onText={setPhrase} />
+        </>
+      )}
       {circles.length > 0 && (
         <>
           <p class="soft">{words.staysInCircles(circles.map((each) => each.name).join(", "))}</p>

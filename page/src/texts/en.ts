@@ -567,7 +567,8 @@ export const en = {
       "Nothing on it is erased: anyone who can unlock it can still read its notes.",
       "This cannot be undone. You can pair it again as a new device, with a code.",
     ],
-    staysInCircles: (names: string) => `It keeps the keys to read and post as you in these circles: ${names}.`,
+    staysInCircles: (names: string) => `These circles refuse it: ${names}. But with its keys, a thief could add another device there, and read and post as you.`,
+    removeByPhrase: "This device was removed itself. With your recovery phrase, it comes back and the other one is out.",
     leaveCircles: "Leave these circles too",
     removed: (name: string) => `${name} was removed from your devices.`,
     add: {

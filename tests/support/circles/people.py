@@ -26,6 +26,7 @@ from crdt.roster.circle_roster import (
     grant,
     invite,
     leave,
+    remove_devices,
     remove_person,
     rename,
     rotate,
@@ -42,6 +43,7 @@ from crdt.roster.statement_kinds import (
     Grant,
     Leave,
     Remove,
+    RemoveDevices,
     Rename,
     Role,
     Rotate,
@@ -255,6 +257,8 @@ class Circle:
                 return Vouch(target.device)
             case "leaves":
                 return Leave()
+            case "disowns":
+                return RemoveDevices((self.who(rest or self.founder).device.device,))
             case "rotates":
                 return Rotate(_epoch(roster, new, there))
             case "renames":
@@ -284,6 +288,8 @@ class Circle:
                 return vouch(roster, identity, self.key(whom))
             case "leaves":
                 return leave(roster, identity)
+            case "disowns":
+                return remove_devices(roster, identity, [self.who(rest).device.device])
             case "rotates":
                 return rotate(roster, identity, keys, self.secret())
             case "renames":

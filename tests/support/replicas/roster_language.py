@@ -16,21 +16,22 @@
     ada, desk can read              the present epoch; else: phone cannot read
 
 Other statements: X enrols; X rotates; X grants Y; X extends Y to 9; X renames Y to Z;
-X splits Y.
+X splits Y; X overrules Y (with the recovery phrase); X retires Y (with Y's consent).
 """
 
 import hashlib
 import re
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
-from functools import cache
+from functools import cache, partial
 from typing import Final, NamedTuple
 
 import pytest
+from msgspec.structs import asdict
 
 from crdt.errors import ConflictError
 from crdt.ids import DeviceId
-from crdt.keys.crypto import person_keys
+from crdt.keys.crypto import Domain, person_keys
 from crdt.keys.device_names import open_name, seal_name
 from crdt.keys.identity import Identity, new_identity
 from crdt.keys.space_keys import EpochKey, SpaceKeys, epoch_key, new_space_keys
@@ -42,12 +43,20 @@ from crdt.roster.authoring import (
     grant,
     make_statement,
     remove,
+    remove_by_phrase,
     rename,
     rotate,
 )
 from crdt.roster.epochs import seal_epoch_key
 from crdt.roster.roster import Roster
-from crdt.roster.statement import Statement, apply_for, decode_statement, sign_statement
+from crdt.roster.statement import (
+    Statement,
+    apply_for,
+    decode_statement,
+    removal_consent,
+    removal_message,
+    sign_statement,
+)
 from crdt.roster.statement_kinds import (
     RECOVERY_BYTES,
     Add,
@@ -56,6 +65,8 @@ from crdt.roster.statement_kinds import (
     ExtendCut,
     Grant,
     Remove,
+    RemoveByPhrase,
+    RemoveWithConsent,
     Rename,
     Role,
     Rotate,
@@ -65,7 +76,8 @@ from crdt.roster.statement_kinds import (
 from crdt.vectors import EMPTY_CHAIN, ChainHead
 
 ENTROPY: Final = b"\x01" * 32
-PERSON: Final = person_keys(ENTROPY).signing_key.public_key
+PERSON_KEY: Final = person_keys(ENTROPY).signing_key
+PERSON: Final = PERSON_KEY.public_key
 KEYS: Final[SpaceKeys] = new_space_keys(b"\x07" * 32)
 SPACE: Final = KEYS.space
 
@@ -148,8 +160,14 @@ class World:
                 role = Role(rest or "admin")
                 applicant = apply_for(target.identity, SPACE)
                 encoded = add(roster, identity, keys, applicant, role)
-            case "removes":
-                encoded, author.keys = remove(
+            case "removes" | "retires" | "overrules":
+                consent = removal_consent(target.identity, SPACE)
+                removal = {
+                    "removes": remove,
+                    "retires": partial(remove, consent=consent),
+                    "overrules": partial(remove_by_phrase, person=PERSON_KEY),
+                }[verb]
+                encoded, author.keys = removal(
                     roster,
                     identity,
                     keys,
@@ -227,6 +245,15 @@ class World:
                     Role(rest or "admin"),
                     applicant.consent,
                 )
+            case "retires" | "overrules":
+                body = self._body(author, "removes", target, rest)
+                if verb == "retires":
+                    consent = removal_consent(target, SPACE)
+                    return RemoveWithConsent(**asdict(body), consent=consent)
+                key, parents = author.identity.public_key, author.roster.heads
+                message = removal_message(SPACE, key, parents, body)
+                signature = PERSON_KEY.sign(Domain.PHRASE_REMOVAL, message)
+                return RemoveByPhrase(**asdict(body), person_signature=signature)
             case "removes":
                 last = head(int(rest or 0))
                 left = {each for each, member in members.items() if member.may_read}
@@ -271,7 +298,8 @@ class Said(NamedTuple):
 
 
 STATED: Final = re.compile(
-    r"(\w+) (founds|enrols|adds|removes|rotates|grants|extends|renames|splits)"
+    r"(\w+) (founds|enrols|adds|removes|rotates|grants|extends|renames|splits"
+    r"|retires|overrules)"
     r"(?: (\w+))?(?: (?:as|at|to) (\w+))?(?:, refused: (.+))?"
 )
 

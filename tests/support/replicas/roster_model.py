@@ -17,7 +17,15 @@ from crdt.roster.rules import (
     judge,
 )
 from crdt.roster.statement import Statement
-from crdt.roster.statement_kinds import Add, Enrol, FoundCircle, Leave, Remove, Rotate
+from crdt.roster.statement_kinds import (
+    Add,
+    Enrol,
+    FoundCircle,
+    Leave,
+    Remove,
+    RemoveByPhrase,
+    Rotate,
+)
 
 Known = frozenset[Statement]
 Rank = tuple[int, DeviceId]
@@ -81,7 +89,7 @@ class Model:
         helps = {
             (a, b)
             for b in known
-            if not isinstance(b.body, Enrol | FoundCircle | Leave)
+            if not isinstance(b.body, Enrol | FoundCircle | Leave | RemoveByPhrase)
             for a in self.past(b)
             if added(a) == b.author
         }
@@ -106,6 +114,10 @@ class Model:
             isinstance(one.body, Remove)
             and other.author == one.body.device
             and other not in self.past(one)
+            and (
+                isinstance(one.body, RemoveByPhrase)
+                or not isinstance(other.body, RemoveByPhrase)
+            )
         )
 
     def rank(self, device: DeviceId, known: Known) -> Rank:

@@ -10,7 +10,7 @@ import click
 from msgspec.structs import replace
 
 from crdt.errors import ConflictError, NotFoundError
-from daemon.cli.asking import confirm
+from daemon.cli.asking import confirm, read_words
 from daemon.cli.attention_report import (
     fetch_attention,
     print_attention,
@@ -281,14 +281,22 @@ def _is_named(device: Document, text: str) -> bool:
 @click.command(short_help="Permanently remove a lost or sold device.")
 @click.argument("device")
 @click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
+@click.option(
+    "--phrase",
+    is_flag=True,
+    help="Sign with your recovery phrase: this holds even if DEVICE has removed yours.",
+)
 @click.option("--leave-circles", is_flag=True, help="Leave all your circles, too.")
 @pass_session
-def revoke(session: Session, *, device: str, yes: bool, leave_circles: bool) -> None:
+def revoke(
+    session: Session, *, device: str, yes: bool, phrase: bool, leave_circles: bool
+) -> None:
     """Permanently remove DEVICE (a name or an id) from your devices.
 
-    It receives no new changes or keys, and is removed from your shared spaces too. The
-    data that it already has stays on it. So do the keys of your circles: only leaving
-    them ends that, which is permanent and withdraws your posts.
+    It receives no new changes or keys, and is removed from your shared spaces and
+    circles too. The data that it already has stays on it. So do your keys for circles,
+    with which a thief could add another device there. Only leaving them ends that,
+    which is permanent and withdraws your posts.
     """
     client = session.client()
     chosen = chosen_device(items(client.get("/v1/devices")), device)
@@ -301,7 +309,11 @@ def revoke(session: Session, *, device: str, yes: bool, leave_circles: bool) -> 
         if not confirm(question):
             click.echo(f"Nothing was changed. {name} is still your device.", err=True)
             click.get_current_context().exit(Exit.FAILED)
-    answer = client.call("DELETE", f"/v1/devices/{chosen['id']}")
+    path = f"/v1/devices/{chosen['id']}"
+    if phrase:
+        answer = client.call("POST", f"{path}/removal", {"words": read_words()})
+    else:
+        answer = client.call("DELETE", path)
     if session.as_json:
         if leave_circles:
             _leave(session, answer.get("circles", ()))
@@ -329,7 +341,10 @@ def _warn_of_circles(
     session: Session, circles: Sequence[Document], *, leaves: bool, may_ask: bool
 ) -> None:
     names = safe_line(", ".join(each["name"] for each in circles))
-    click.echo(f"It still has the keys to read and post as you in: {names}.")
+    click.echo(
+        f"Members refuse it in: {names}. With its keys, a thief could still add another"
+        " device there, and read and post as you."
+    )
     question = "Leave these circles? Your posts disappear, and you cannot rejoin."
     if leaves or (may_ask and sys.stdin.isatty() and confirm(question)):
         _leave(session, circles)

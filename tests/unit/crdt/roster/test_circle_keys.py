@@ -121,7 +121,7 @@ def test_keys_follow_from_the_secrets_as_the_page_says() -> None:
     device = circle_device_identity(bob, who.circle, who.author)
     assert device == who.device
     assert device.signing_seed == derive(
-        bob.signing_seed, "circle device signing key", context=circle
+        secret, "circle device signing key", context=bob.device + bytes(4)
     )
     assert device.hpke_seed == derive(
         bob.hpke_seed, "circle device HPKE key", context=circle

@@ -12,11 +12,11 @@ from crdt.errors import ConflictError
 from crdt.ids import AuthorKey
 from crdt.keys.crypto import device_id
 from crdt.roster.circle_duties import DutyKind, duties
-from crdt.roster.circle_roster import invitations, present_members
+from crdt.roster.circle_roster import invitations, present_members, removed_devices
 from crdt.roster.roster import Roster
 from crdt.roster.rules import CircleAnchor
 from crdt.roster.statement import Statement
-from crdt.roster.statement_kinds import Leave, Remove
+from crdt.roster.statement_kinds import Leave, Remove, RemoveDevices
 from tests.support.circles.people import Circle
 from tests.support.replicas.roster_model import Model
 
@@ -31,6 +31,7 @@ VERBS = (
     "grants",
     "vouches",
     "renames",
+    "disowns",
 )
 
 
@@ -261,3 +262,19 @@ def test_everybody_has_one_person_in_a_circle(history: list[Step]) -> None:
     for device, member in circle.roster().members.items():
         assert device == device_id(member.public_key)
         assert member.public_key in {circle.key(name) for name in NAMES}
+
+
+@given(histories)
+def test_a_person_removes_only_own_devices(history):
+    """Naming another member's device bans it only under the author's own pseudonym."""
+    circle = play(history)
+    roster = circle.roster()
+    removed = removed_devices(roster)
+
+    for name in NAMES:
+        key, own = circle.key(name), circle.who(name).device.device
+        assert ((key, own) in removed) == any(
+            each.body == RemoveDevices((own,))
+            for each in roster.statements
+            if each.author_key == key and each.hash not in roster.void
+        )

@@ -9,14 +9,16 @@ from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from crdt.errors import ConflictError
+from crdt.roster.membership import outranking
 from crdt.roster.roster import Roster
 from crdt.roster.rules import SpaceAnchor
-from crdt.roster.statement import Statement
+from crdt.roster.statement import Statement, decode_statement
 from tests.support.replicas.roster_language import PERSON, SPACE, World, device
 from tests.support.replicas.roster_model import Model
 
 NAMES = ("ada", "phone", "desk", "book", "twin")
-VERBS = ("enrols", "adds", "removes", "removes", "rotates", "grants", "extends")
+ADMIN_VERBS = ("enrols", "adds", "removes", "removes", "rotates", "grants", "extends")
+WITHOUT_PHRASE = (*ADMIN_VERBS, "retires")
 
 
 class Step(NamedTuple):
@@ -38,10 +40,22 @@ class Step(NamedTuple):
 
 
 names = st.sampled_from(NAMES)
-steps = st.builds(
-    Step, names, st.sampled_from(VERBS), names, st.integers(1, 9), names, st.booleans()
-)
-histories = st.lists(steps, max_size=14)
+
+
+def histories_of(verbs):
+    steps = st.builds(
+        Step,
+        names,
+        st.sampled_from(verbs),
+        names,
+        st.integers(1, 9),
+        names,
+        st.booleans(),
+    )
+    return st.lists(steps, max_size=14)
+
+
+histories = histories_of((*WITHOUT_PHRASE, "overrules"))
 
 
 def play(history: list[Step], *, is_honest: bool = False) -> World:
@@ -153,6 +167,25 @@ def test_removal_is_final(history: list[Step], later: list[Step]) -> None:
     assert {each for each in removed if after.members[each].is_removed} == removed
 
 
+@given(histories_of(WITHOUT_PHRASE), histories_of(WITHOUT_PHRASE), names, names)
+def test_the_phrase_outranks_every_device(history, later, owner, thief):
+    """Whatever devices state before or after it, and whoever hears it."""
+    world = play(history)
+    try:
+        removal = world.state(owner, "overrules", thief)
+    except ConflictError:
+        return
+    for step in later:
+        world.player(step.who).hear(world.player(step.hears).heard.values())
+        world.tell(step.who, world.force(step.who, step.verb, step.whom, step.rest))
+
+    assert removal.hash in world.roster().hashes - world.roster().void
+    for player in world.players.values():
+        sent = [each.encoded for each in world.player(owner).roster.statements]
+        player.hear(map(decode_statement, outranking(player.roster, sent)))
+        assert player.roster.members[device(thief).device].is_removed
+
+
 def is_senior(roster, device):
     """Whether a device outranks the author of any removal."""
     history = roster._history  # noqa: SLF001 - removed devices have no public rank
@@ -161,7 +194,7 @@ def is_senior(roster, device):
     return any(history.seniority(each, history.everything) > rank for each in authors)
 
 
-@given(histories)
+@given(histories_of(WITHOUT_PHRASE))
 def test_a_junior_removed_device_has_no_say(history: list[Step]) -> None:
     """What it stated unheard changes no member, whatever it may have removed.
 
@@ -226,7 +259,7 @@ def test_one_rotation_and_grants_are_enough(history: list[Step]) -> None:
 
 
 @settings(max_examples=30)
-@given(histories, names, st.sampled_from(VERBS), names)
+@given(histories, names, st.sampled_from(ADMIN_VERBS), names)
 def test_without_authority_nothing_changes(
     history: list[Step], who: str, verb: str, whom: str
 ) -> None:

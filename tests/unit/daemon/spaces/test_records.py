@@ -6,8 +6,6 @@ import pytest
 from crdt.graph.folder_records import FolderRecord, decode_folder_records
 from crdt.ids import format_id
 from crdt.roster.membership import Membership
-from crdt.roster.rules import Member
-from crdt.roster.statement_kinds import Role
 from crdt.store.space_state import LocalSpaces
 from daemon.spaces.records import (
     DeviceRecord,
@@ -16,6 +14,7 @@ from daemon.spaces.records import (
     with_key,
 )
 from tests.support.replicas.replicas import SPACE_KEYS, identity
+from tests.support.replicas.roster_language import device, tell
 
 OWN, SPACE = identity(0), format_id(bytes(range(16)))
 ROSTER = Membership.of(OWN, SPACE_KEYS, ()).with_own_enrolment().roster
@@ -52,16 +51,22 @@ def test_a_folder_stays_inside_its_vault(path):
 
 def test_a_device_that_voids_its_removal_stays_revoked():
     """So do those that it pairs then, but not the one that it had paired before."""
+    world = tell("""
+        stolen founds
+        stolen adds desk
+        stolen adds nas
+        apart
+        desk removes stolen
+        stolen removes desk
+        stolen adds a
+        a adds b
+    """)
+    state = LocalSpaces()
 
-    def member(device, inviter, **more):
-        return {
-            device: Member(device, b"", b"", "", Role.ADMIN, inviter=inviter, **more)
-        }
+    state.note_devices(world.player("desk").roster)
+    state.note_devices(world.roster())
 
-    state, desk = LocalSpaces(), member(b"desk", b"stolen")
-    state.note_devices(member(b"stolen", None, is_removed=True) | desk)
-    state.note_devices(
-        member(b"stolen", None) | desk | member(b"b", b"a") | member(b"a", b"stolen")
-    )
-
-    assert state.revoked == {b"stolen", b"a", b"b"}
+    assert state.revoked == {device(e).device for e in ("stolen", "a", "b", "desk")}
+    world.state("desk", "overrules", "stolen")
+    state.note_devices(world.roster())
+    assert state.revoked == {device(e).device for e in ("stolen", "a", "b")}
