@@ -14,8 +14,8 @@ from crdt.store.database import is_rewrite_due
 from crdt.store.erasures import ErasedRange, read_erased
 from crdt.vectors import covers
 from daemon.api.service import Service
-from daemon.core.home.home import BEFORE_UPGRADE_NAME, DAMAGED_NAME, automatic_folder
-from daemon.core.home.home_exchange import former_stores
+from daemon.core.home.home import automatic_folder
+from daemon.core.home.old_stores import old_stores
 from daemon.formats.timestamps import format_time
 from daemon.system.backups.backups import scheduled_backups
 from fractality_client.messages import Message
@@ -106,10 +106,8 @@ def _on_disk(service: Service, erased: ErasedRange) -> Iterator[tuple[str, str]]
         backups = scheduled_backups(Path(folder).expanduser())
         if count := sum(each.time_ms <= erased.time_ms for each in backups):
             yield "backups", f"{count} in {folder}"
-    old = (service.home / BEFORE_UPGRADE_NAME, home / DAMAGED_NAME)
-    for path in (*old, *former_stores(service.home)):
-        if path.exists():
-            yield "old-store", str(path)
+    for path in old_stores(service.home):
+        yield "old-store", str(path)
 
 
 def _text(code: str, name: str) -> Message:

@@ -5,6 +5,7 @@ import logging
 from collections.abc import Awaitable, Callable, Collection, Sequence
 from contextlib import AsyncExitStack
 from functools import partial
+from pathlib import Path
 from typing import Final
 
 from crdt.errors import FractalityError
@@ -16,6 +17,7 @@ from crdt.replica.replica import Replica
 from crdt.replica.results import Committed
 from crdt.store.erasures import ErasureKind, read_erased_files
 from daemon.core.faults import logged
+from daemon.core.home.old_stores import delete_old_stores
 from daemon.core.writer.owner import Owner
 from daemon.formats.markdown.parse_cache import clear_parse_caches
 from transport.lifetime import RunningPart, run_apart
@@ -37,6 +39,7 @@ class Erasing(RunningPart):
 
     def __init__(
         self,
+        home: Path,
         owner: Owner,
         wall_ms: Callable[[], int],
         tidy_files: Callable[[], Awaitable[None]],
@@ -44,6 +47,7 @@ class Erasing(RunningPart):
         empties_trash: bool,
     ) -> None:
         """`tidy_files` deletes the attachments of erased nodes."""
+        self._home = home
         self._owner = owner
         self._wall_ms = wall_ms
         self._tidy_files = tidy_files
@@ -139,10 +143,15 @@ class Erasing(RunningPart):
         files = await self._owner.run(lambda r: r.read_store(read_erased_files))
         if files:
             await self._tidy_files()
+        await self._owner.run(self._delete_old_stores)
         if has_scrubbed and self.after_scrub is not None:
             await self.after_scrub()
         if not self._is_asked:
             self._is_scrubbed.set()
+
+    def _delete_old_stores(self, replica: Replica) -> None:
+        now_ms = self._wall_ms()
+        replica.read_store(lambda store: delete_old_stores(self._home, store, now_ms))
 
     def _step(self, replica: Replica) -> ScrubState:
         now_ms = self._wall_ms()

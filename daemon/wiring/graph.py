@@ -185,7 +185,7 @@ async def open_attachments(store: OpenStore, mesh: Mesh) -> Attachments:
 async def open_erasing(store: OpenStore, files: Attachments) -> Erasing:
     """Start to carry out erasures and to empty the trash."""
     wall_ms, is_on = store.clocks.wall_ms, store.config.empty_trash
-    erasing = Erasing(store.owner, wall_ms, files.tidy, empties_trash=is_on)
+    erasing = Erasing(store.home, store.owner, wall_ms, files.tidy, empties_trash=is_on)
     store.listeners.append(erasing.committed)
     return await store.parts.enter_async_context(erasing)
 

@@ -142,6 +142,29 @@ def test_a_refusal_after_an_interrupted_first_sync_ends(names, tmp_path, ending)
     assert "refused" not in TODAY.run(laptop.home, "why", check=False).stdout
 
 
+@pytest.mark.parametrize("is_erasing", [True, False])
+def test_old_stores_go_at_an_erasure_or_after_a_month(is_erasing, tmp_path, ending):
+    """The home's key opens the store from before the upgrade, and a damaged one."""
+    home = copied(RELEASE_0_5, "phone", tmp_path / "phone")
+    old = [home / "before-upgrade" / "1", home / "damaged" / "1"]
+    old[1].mkdir(parents=True)
+    shutil.copy(home / "store.db", old[1])
+    daemon = after(0 if is_erasing else 29, ending, home)
+    wait_until(lambda: erasures(daemon)["is_scrubbed"])
+    assert all((each / "store.db").exists() for each in old)
+
+    if is_erasing:
+        daemon.api.put_node("a", LABEL)
+        ask(daemon, "POST", "/v1/erasures", {"keys": ["a"]})
+        assert "old-store" not in {e["code"] for e in erasures(daemon)["remains"]}
+    else:
+        assert daemon.stop() == 0
+        daemon = after(31, ending, home)
+        wait_until(lambda: erasures(daemon)["is_scrubbed"])
+
+    assert not any(each.exists() for each in old)
+
+
 def test_a_release_opens_its_store_again_after_an_upgrade(tmp_path, ending):
     """The way back that docs/reference/compatibility.md describes works."""
     home = copied(RELEASE_0_5, "phone", tmp_path / "phone")

@@ -178,7 +178,10 @@ def _restore_damaged(session: Session) -> None:
         print_json(made_document(made) | _restored(found, spaces))
         return
     kept = safe_line(str(session.home / DAMAGED_NAME))
-    click.echo(f"Restored the latest backup. The damaged database is kept in {kept}.")
+    click.echo(
+        f"Restored the latest backup. The damaged database is kept in {kept} for 30"
+        " days, or until you erase something."
+    )
     print_attachments(found)
     for space in spaces:
         _print_space(space)

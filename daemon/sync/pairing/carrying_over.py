@@ -1,14 +1,13 @@
 """Carries over the changes that were made on this device before it rejoined.
 
-The previous store stays in the home until this device is in sync with another. It is
-then kept for a month, in case something is missing, and deleted. An unreadable store is
+The previous store stays in the home until this device is in sync with another. Then
+`daemon.core.home.old_stores` deletes it in time. An unreadable store is
 kept and retried. Notes folders resume when all changes are carried over: see
 `daemon.core.home.device_setup`.
 """
 
 import asyncio
 import logging
-import shutil
 from collections.abc import Awaitable, Callable
 from contextlib import ExitStack, suppress
 from pathlib import Path
@@ -32,7 +31,6 @@ from transport.containment import places
 
 logger = logging.getLogger(__name__)
 
-KEPT_SECONDS: Final = 30 * 24 * 3600
 _AGAIN_SECONDS: Final = 3600.0
 _LOOK_SECONDS: Final = 1.0
 _STEP_MS: Final = 30
@@ -40,7 +38,7 @@ _STEP_MS: Final = 30
 
 
 class CarryingOver(msgspec.Struct, frozen=True):
-    """Carries over, and later deletes, the stores that a rejoin left in the home."""
+    """Carries over the stores that a rejoin left in the home."""
 
     home: Path
     key: StoreKey
@@ -58,11 +56,11 @@ class CarryingOver(msgspec.Struct, frozen=True):
             await asyncio.sleep(_AGAIN_SECONDS)
 
     async def look_after_all(self) -> None:
-        """Carry over missing changes, and delete each expired previous store."""
+        """Carry over missing changes, and resume the notes folders."""
         stores = former_stores(self.home)
         carried = [e for e in stores if await self._attempt(self._carry_over, e)]
         for folder in carried:
-            await self._attempt(self._finish, folder)
+            await self._attempt(self._resume_folders, folder)
 
     async def _attempt(
         self, work: Callable[[Path], Awaitable[None]], folder: Path
@@ -75,8 +73,8 @@ class CarryingOver(msgspec.Struct, frozen=True):
             return False
         return True
 
-    async def _finish(self, folder: Path) -> None:
-        """Resume a previous store's notes folders, and delete the store if expired."""
+    async def _resume_folders(self, folder: Path) -> None:
+        """Resume a previous store's notes folders."""
         device = DeviceId(parse_id(folder.name))
 
         def resume(replica: Replica) -> list[str]:
@@ -90,14 +88,6 @@ class CarryingOver(msgspec.Struct, frozen=True):
 
         for path in await self.owner.run(resume):
             await self.resume(path)
-        await asyncio.to_thread(self._delete_if_old, folder)
-
-    def _delete_if_old(self, folder: Path) -> None:
-        # The folder changed last when it was carried over. The store in it may be much
-        # older: the device was off for months.
-        since = folder.stat().st_mtime
-        if self.clocks.wall_ms() / 1000 > since + KEPT_SECONDS:
-            shutil.rmtree(folder)
 
     async def _carry_over(self, folder: Path) -> None:
         device = DeviceId(parse_id(folder.name))

@@ -2,7 +2,7 @@
 
 Rules of this file:
 
-1. The damaged store is set aside, never deleted, and only once a backup has opened.
+1. The damaged store is set aside, and only once a backup has opened.
 2. After a crash in between, the home has no store, and is offered the backup again.
 """
 

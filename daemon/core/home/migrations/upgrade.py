@@ -110,7 +110,8 @@ def announcement(home: Path, left: LeftBehind, separator: str) -> str:
     """Return the notice before a home's upgrade, with the manual steps to follow it."""
     first = (
         "This home is of an older Fractality, and will be upgraded with all your"
-        f" notes. Its old store stays in {home / BEFORE_UPGRADE_NAME}."
+        f" notes. Its old store stays in {home / BEFORE_UPGRADE_NAME} for 30 days, or"
+        " until you erase something."
     )
     return separator.join((first, *steps_left(left, is_enrolled=False)))
 

@@ -17,7 +17,9 @@ async def test_an_erasure_and_its_scrub_each_drop_parsed_texts(tmp_path):
     commits = []
     with Device(tmp_path / "home").running(clean=False) as replica:
         owner = Owner(lambda: replica, lambda: START_MS, lambda: 0, commits.append)
-        erasing = Erasing(owner, lambda: START_MS, AsyncMock(), empties_trash=False)
+        erasing = Erasing(
+            tmp_path, owner, lambda: START_MS, AsyncMock(), empties_trash=False
+        )
         async with owner:
             await owner.write(PutNode("Bank", "Bank"))
             await erasing.erase(["Bank"], ErasureKind.NODE)

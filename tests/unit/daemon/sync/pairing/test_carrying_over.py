@@ -6,6 +6,7 @@ import threading
 import time
 from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, suppress
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -15,9 +16,10 @@ from crdt.replica.carrying_over import FormerDevice
 from crdt.replica.replica import Replica
 from daemon.core.clocks import Clocks
 from daemon.core.home.home_exchange import former_stores
+from daemon.core.home.old_stores import KEPT_MS, delete_old_stores
 from daemon.core.home.setup import open_key
 from daemon.core.writer.owner import Owner
-from daemon.sync.pairing.carrying_over import KEPT_SECONDS, CarryingOver
+from daemon.sync.pairing.carrying_over import CarryingOver
 from tests.support.links.inviting import inviting
 from tests.support.replicas.homes import NOW_MS, open_home
 
@@ -45,6 +47,12 @@ async def joined_anew(folder: Path, clock: Clock) -> AsyncIterator[CarryingOver]
         async with Owner(lambda: replica, lambda: NOW_MS, lambda: 0, print) as owner:
             clocks = Clocks(clock, lambda: 0, lambda: 0, os.urandom, lambda: 1)
             yield CarryingOver(home, key, owner, lambda: True, clocks, resume=None)
+
+
+async def look_after(carrying: CarryingOver) -> None:
+    await carrying.look_after_all()
+    delete = partial(delete_old_stores, carrying.home, now_ms=carrying.clocks.wall_ms())
+    await carrying.owner.run(lambda replica: replica.read_store(delete))
 
 
 async def test_a_step_ends_before_the_former_store_is_closed(
@@ -85,16 +93,16 @@ async def test_a_former_store_goes_a_month_after_all_of_it_is_here(
         os.utime(folder / "store.db", (0, 0))
         check = (folder / "store.check").read_bytes()
         (folder / "store.check").write_bytes(bytes(len(check)))
-        clock.later = 2 * KEPT_SECONDS
-        await carrying.look_after_all()
+        clock.later = 2 * KEPT_MS // 1000
+        await look_after(carrying)
         assert former_stores(carrying.home) == [folder]
 
         (folder / "store.check").write_bytes(check)
         clock.later = 0
-        await carrying.look_after_all()
+        await look_after(carrying)
         assert await carrying.owner.run(lambda replica: replica.has_carried(device))
         assert former_stores(carrying.home) == [folder]
 
-        clock.later = KEPT_SECONDS + 60
-        await carrying.look_after_all()
+        clock.later = KEPT_MS // 1000 + 60
+        await look_after(carrying)
         assert not folder.exists()
