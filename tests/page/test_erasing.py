@@ -137,6 +137,36 @@ def test_what_another_device_erased_is_brought_back_or_erased_now(browser, tmp_p
         wait_until(lambda: desk.api.get("/v1/erasures")["count"] == 0)
 
 
+def test_an_open_embed_follows_its_note_and_its_picture(browser, api):
+    """It shows each edit, and only the name of what is erased, also on paper."""
+
+    def attach(text):
+        picture = BytesIO()
+        segno.make(text).save(picture, kind="png", scale=1, border=0)
+        path = node_path("travel", "/files?name=scan.png")
+        png = {"Content-Type": "image/png"}
+        return api.request("POST", path, content=picture.getvalue(), headers=png)
+
+    write(api, "bank", "The PIN is 4711.")
+    write(api, "travel", "Pack\n\n![[bank]]\n\n![[scan.png]]\n")
+    scan = attach("a scan").document["key"]
+    with signed_in(browser, api) as page:
+        show(page, "#/thought/travel")
+        text = page.locator(".cm-content").first
+        expect(text).to_contain_text("4711")
+        expect(text.get_by_role("img", name="scan.png")).to_be_visible()
+
+        write(api, "bank", "The PIN is 0815.")
+        expect(text).to_contain_text("0815")
+        api.request("POST", "/v1/erasures", {"keys": ["bank", scan]})
+
+        expect(text.get_by_role("link")).to_have_text(["bank", "scan.png"])
+        page.evaluate("dispatchEvent(new Event('beforeprint'))")
+        expect(page.locator(".printed").get_by_text("Pack")).to_have_count(1)
+        expect(page.get_by_text("The PIN")).to_have_count(0)
+        expect(page.locator("img[alt='scan.png']")).to_have_count(0)
+
+
 def test_a_picture_is_not_kept_in_the_cache_of_the_browser(browser, api):
     """No erasure would reach it there."""
     picture = BytesIO()

@@ -2,10 +2,11 @@
 
 import { type Extension, Facet } from "@codemirror/state";
 import type { EditorView } from "@codemirror/view";
-import { ask } from "../../api/client.ts";
+import { ask, Problem } from "../../api/client.ts";
+import type { DaemonEvent } from "../../api/event_stream.ts";
 import { afterEvents } from "../../api/events.ts";
 import { type NodeRef, type VaultNode, referenceTo, located } from "../../api/space.ts";
-import { changesEdges, readNode } from "../../api/use_answer.ts";
+import { changesEdges, changesNodes, erases, readNode } from "../../api/use_answer.ts";
 import { nameOf } from "../../shell/reading.ts";
 import { decoded } from "../../shell/route.ts";
 import { sharedFolders } from "../../api/spaces.ts";
@@ -35,7 +36,13 @@ export function labelOf(target: string): string {
   return isDataPicture(target) ? words.picture : decoded(target);
 }
 
-/** Until it is found, and where it would show itself again, it is a link. */
+/** What an embed names; `text` is null for a file, and for a note without that place. */
+interface Found {
+  node: VaultNode;
+  text: string | null;
+}
+
+/** It follows the changes of what it shows. Until that is found, and where it would show itself again, it is a link. */
 export class Embedded extends AbortableWidget {
   constructor(
     private readonly target: string,
@@ -52,18 +59,31 @@ export class Embedded extends AbortableWidget {
   draw(view: EditorView, signal: AbortSignal): HTMLElement {
     const label = labelOf(this.target);
     const place = withAttributes(element("span", "embedded", isDataPicture(this.target) ? label : this.#link(label)), { "aria-busy": "true" });
+    const name = place.firstChild as Node;
+    const from = view.state.facet(note);
+    let shown: { found: Found | null; drawing: AbortController } | null = null;
     const fill = async () => {
-      const shown = await this.#content(view, signal).catch(() => null); // its name stays
-      place.removeAttribute("aria-busy");
-      if (shown !== null && !signal.aborted) {
-        stop();
-        place.replaceChildren(shown);
+      const found = await this.#find(from, signal).catch(whenMissing);
+      if (shown !== null && versionOf(shown.found) === versionOf(found)) {
+        return;
+      }
+      const drawing = new AbortController();
+      const content = await this.#content(found, view, AbortSignal.any([signal, drawing.signal])).catch(() => null);
+      if (!signal.aborted) {
+        shown?.drawing.abort();
+        shown = content && { found, drawing };
+        place.replaceChildren(content ?? name);
         view.requestMeasure(); // the lines below stand elsewhere now
       }
     };
-    const stop = afterEvents(changesEdges(view.state.facet(note).key), fill); // it may come later
-    signal.addEventListener("abort", stop);
-    void fill();
+    let filling = Promise.resolve();
+    const queue = () => {
+      // While the daemon is away, what is shown stays.
+      filling = filling.then(fill).catch(() => undefined).finally(() => place.removeAttribute("aria-busy"));
+    };
+    const concerns = (event: DaemonEvent) => changesEdges(from.key)(event) || erases(event) || (!!shown?.found && changesNodes(shown.found.node.key)(event));
+    signal.addEventListener("abort", afterEvents(concerns, queue));
+    queue();
     return place;
   }
 
@@ -71,7 +91,15 @@ export class Embedded extends AbortableWidget {
     return withAttributes(element("a", "link", text), leadingTo({ target: this.target, isWeb: false }));
   }
 
-  async #content(view: EditorView, signal: AbortSignal): Promise<HTMLElement | null> {
+  /** Returns what is embedded; null if nothing has the name, or if the picture is not stored. */
+  async #find(from: NodeRef, signal: AbortSignal): Promise<Found | null> {
+    const [name, at] = partsOf(this.target);
+    const node = isDataPicture(this.target) || onTheirWay.has(name) ? null : await nodeCalled(name, from, signal);
+    const text = node?.body && !fileOf(node) ? await embeddedText(node, at, signal) : null;
+    return node && { node, text };
+  }
+
+  async #content(found: Found | null, view: EditorView, signal: AbortSignal): Promise<HTMLElement | null> {
     const from = view.state.facet(note);
     const inText = dataPicture(this.target);
     if (inText !== null) {
@@ -82,13 +110,13 @@ export class Embedded extends AbortableWidget {
     if (pasted !== undefined) {
       return this.#picture(name, await addressOfPicture(pasted), from, signal);
     }
-    const node = await nodeCalled(name, from, signal);
-    const file = node && fileOf(node);
-    if (node === null || file === null) {
-      return node?.body ? this.#note(node, at, view, signal) : null;
+    if (found === null) {
+      return null;
     }
-    if (viewerFor(node) !== null) {
-      return this.#note(node, at, view, signal);
+    const { node } = found;
+    const file = fileOf(node);
+    if (file === null || viewerFor(node) !== null) {
+      return this.#note(found, at, view, signal);
     }
     const way = waysToShow(file.type);
     if (way === "picture") {
@@ -114,7 +142,7 @@ export class Embedded extends AbortableWidget {
     return button;
   }
 
-  async #note(node: VaultNode, at: string, view: EditorView, signal: AbortSignal): Promise<HTMLElement | null> {
+  async #note({ node, text }: Found, at: string, view: EditorView, signal: AbortSignal): Promise<HTMLElement | null> {
     const outer = view.state.facet(note);
     const before = outer.within.length === 0 ? [referenceTo(outer)] : outer.within;
     const reference = referenceTo(node);
@@ -122,8 +150,7 @@ export class Embedded extends AbortableWidget {
       return null;
     }
     const file = fileOf(node);
-    const text = file ? "" : await embeddedText(node, at, signal);
-    if (text === null || signal.aborted) {
+    if ((file === null && text === null) || signal.aborted) {
       return null;
     }
     const heading = withAttributes(element("div", "embedded-name", this.#link(nameOf(node))), { dir: "auto" });
@@ -132,9 +159,22 @@ export class Embedded extends AbortableWidget {
     const parent = element("div", "embedded-note", heading);
     const look = view.state.facet(embeddedLook).map((each) => each());
     const nesting = { node, within: [...before, reference + at], look, root: view.root as ShadowRoot, signal };
-    parent.append(file ? await viewerOf(file, at, nesting) : nestedText(text, nesting));
+    parent.append(file ? await viewerOf(file, at, nesting) : nestedText(text ?? "", nesting));
     return parent;
   }
+}
+
+/** Returns a text that differs when an embed of the node would. */
+function versionOf(found: Found | null): string {
+  return JSON.stringify(found && [referenceTo(found.node), nameOf(found.node), found.text, fileOf(found.node)?.hash]);
+}
+
+/** A file that no device has here is shown by its name. If the daemon is away, nothing is known. */
+export function whenMissing(error: unknown): null {
+  if (error instanceof Problem && error.status !== 0) {
+    return null;
+  }
+  throw error;
 }
 
 /** Returns the text of a note, or that of a place in it; null if it has no such place. */

@@ -2,7 +2,6 @@
 
 import { Text } from "@codemirror/state";
 import type { Tree } from "@lezer/common";
-import { Problem } from "../../api/client.ts";
 import { type NodeRef, referenceTo, type VaultNode } from "../../api/space.ts";
 import { loadPart } from "../../shell/loading.ts";
 import { printedCanvas } from "../../viewers/canvas_viewer.ts";
@@ -15,7 +14,14 @@ import { loadHtml } from "../html/html_block.ts";
 import { parser } from "../markdown_language.ts";
 import { dataPicture } from "../preview/addresses.ts";
 import { loadLanguage } from "../preview/code_languages.ts";
-import { DEEPEST, embeddedText, labelOf, nodeCalled, onTheirWay } from "../preview/embedded.ts";
+import {
+  DEEPEST,
+  embeddedText,
+  labelOf,
+  nodeCalled,
+  onTheirWay,
+  whenMissing,
+} from "../preview/embedded.ts";
 import { embedOf } from "../preview/inline.ts";
 import { partsOf } from "../preview/targets.ts";
 import { loadFormulas } from "../preview/widgets.ts";
@@ -73,6 +79,11 @@ export class Embeds {
     for (const name of this.#outdated) {
       this.#found.delete(name);
     }
+  }
+
+  forgetAll(): void {
+    this.#found.clear();
+    this.#bytes = 0;
   }
 
   /** Fetches what is missing, and pictures until they hold `mostBytes`. Throws a `Problem`. */
@@ -174,14 +185,6 @@ async function embeddedCanvas(node: VaultNode, at: string, content: Blob): Promi
 /** Paper gets its name or its source. The editor says what is wrong with it. */
 function unreadable(): null {
   return null;
-}
-
-/** A file that no device has here is shown by its name. If the daemon is away, nothing is known. */
-function whenMissing(error: unknown): null {
-  if (error instanceof Problem && error.status !== 0) {
-    return null;
-  }
-  throw error;
 }
 
 function needsOf(tree: Tree, doc: Text) {

@@ -110,7 +110,7 @@ function loadAhead(view: EditorView, embeds: Embeds, node: VaultNode, signal: Ab
     embeds.expireTexts();
     queue();
   });
-  const stopErasing = atEvents((event) => erases(event) && embeds.forgetTexts());
+  const stopErasing = atEvents((event) => erases(event) && embeds.forgetAll());
   signal.addEventListener("abort", stop);
   signal.addEventListener("abort", stopErasing);
 }
