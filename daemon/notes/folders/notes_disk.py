@@ -66,7 +66,7 @@ from daemon.notes.folders.disk.ignore_file import IgnoreFile
 from daemon.notes.folders.disk.ignored_files import IgnoredFiles
 from daemon.notes.folders.disk.inner_mounts import InnerMounts
 from daemon.notes.folders.disk.marker_stamp import MarkerStamp, marker_stamp
-from daemon.notes.folders.disk.modes import PERMISSIONS, first_mode
+from daemon.notes.folders.disk.modes import PERMISSIONS, closed_by, first_mode
 from daemon.notes.folders.disk.settings_files import SettingsFiles
 from daemon.notes.folders.disk.subfolders import Subfolders
 from daemon.notes.folders.disk.walk import WalkedPaths, files_below, has_vanished
@@ -218,6 +218,26 @@ class NotesDisk:
             not mark or _is_marked(found, mark)
         )
         return found.st_mode & PERMISSIONS if is_same_file else None
+
+    def effective_mode(
+        self, path: str, mark: FileMark, closed: dict[str, int] | None = None
+    ) -> int | None:
+        """Return `mode` without the classes that a subfolder on its way keeps out.
+
+        `closed` caches those by folder.
+        """
+        mode, folder = self.mode(path, mark), posixpath.dirname(path)
+        return mode and mode & ~self.closed_bits(
+            folder, {} if closed is None else closed
+        )
+
+    def closed_bits(self, folder: str, known: dict[str, int]) -> int:
+        """Return the bits of the classes that cannot reach a subfolder's files."""
+        if folder and folder not in known:
+            known[folder] = self.closed_bits(posixpath.dirname(folder), known)
+            with suppress(OSError):  # it has just moved, with its files
+                known[folder] |= closed_by(os.lstat(self._at(folder)).st_mode)
+        return known.get(folder, 0)
 
     def set_mode(self, path: str, mark: FileMark, mode: int) -> None:
         """Set the mode of the file with this mark, or raise `NoteChangedError`."""

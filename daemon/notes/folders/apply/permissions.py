@@ -1,6 +1,7 @@
 """Keeps the modes of files in step with their nodes, for all kinds of files."""
 
 from collections.abc import Sequence
+from functools import partial
 
 from crdt.graph.file_modes import SHARED
 from crdt.ids import NodeKey
@@ -23,10 +24,18 @@ class Permissions:
         self._nodes = nodes
         self.failed: dict[str, str] = {}
         """Files that cannot get their modes, with the reasons."""
+        self._closed: dict[str, int] = {}
+        """The `closed_bits` of each subfolder, as its files were compared."""
 
     def begin(self) -> None:
         """Probe whether the file system stores modes."""
         self._nodes.allowed, self.failed = self._disk.allowed_mode(), {}
+
+    def changed_folders(self) -> set[str]:
+        """Return the subfolders that let other users in or out since the last call."""
+        before, self._closed = self._closed, {}
+        now = partial(self._disk.closed_bits, known=self._closed)
+        return {folder for folder, bits in before.items() if now(folder) != bits}
 
     def written(self, temporary: str, shared: int) -> AgreedModes | None:
         """Return the baseline modes for a new temporary file whose node has the mode
@@ -47,8 +56,9 @@ class Permissions:
         allowed, agreed = self._nodes.allowed, dict[NodeKey, AgreedModes]()
         if allowed is None:
             return agreed
+        mode_of = partial(self._disk.effective_mode, closed=self._closed)
         for group in in_groups(files):
-            found = ((each, self._disk.mode(each.path, each.file)) for each in group)
+            found = ((each, mode_of(each.path, each.file)) for each in group)
             known = {e.node: (e, mode) for e, mode in found if mode is not None}
             asked = {
                 key: (mode, each.modes)

@@ -9,6 +9,7 @@ Rules of this file:
 """
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from posixpath import dirname
 from typing import Final
 
 from msgspec.structs import replace
@@ -66,9 +67,12 @@ class DiskChanges:
         """The path of each file that cannot be updated, and the reason, by node."""
 
     def try_again(self) -> set[NodeKey]:
-        """Return the nodes whose files were blocked, so that they are retried."""
+        """Return the nodes whose files were blocked, or whose folder has a new mode."""
         refused, self.refused = self.refused.values(), {}
+        folders = self.permissions.changed_folders()
+        paths = self._baseline.paths if folders else {}
         return {
+            *(key for path, key in paths.items() if dirname(path) in folders),
             *refused,
             *self.blocked,
             *self._baseline.keys_at(self.permissions.failed),

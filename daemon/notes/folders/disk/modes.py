@@ -35,6 +35,11 @@ def changed_mode(mode: int, changed: int, shared: int, allowed: int) -> int:
     return mode | (_classes(changed & shared) & as_owner & allowed)
 
 
+def closed_by(folder_mode: int) -> int:
+    """Return the permission bits of each class that cannot enter a folder."""
+    return sum(e for e in _CLASSES.values() if not folder_mode & e & _EXECUTE)
+
+
 def _classes(readable: int) -> int:
     """Return all permission bits of each class (group, others) whose read bit is in
     `readable`.

@@ -144,7 +144,7 @@ class AttachmentHandler:
             )  # it may be erased
         else:
             file = self._stored(path, found.mark, described, found.digest)
-        mode = self._disk.mode(path, found.mark)
+        mode = self._disk.effective_mode(path, found.mark)
         if mode is None:
             raise NoteChangedError(CHANGED)
         stored = StoredAttachment(path, found.mark, mode, file, item, entry, node)

@@ -102,7 +102,7 @@ class NoteHandler:
             except (InvalidError, NoteChangedError) as error:
                 failed[each.path] = error
                 continue
-            if (mode := self._disk.mode(each.path, mark)) is None:
+            if (mode := self._disk.effective_mode(each.path, mark)) is None:
                 failed[each.path] = NoteChangedError(CHANGED)
             else:
                 yield ReadNote(each.path, mark, content, each.entry, each.item, mode)

@@ -188,6 +188,27 @@ def test_changes_on_devices_that_are_apart_both_count(two) -> None:
     assert modes(two[0]) == modes(two[1]) == dict.fromkeys(NAMES, 0o700)
 
 
+@pytest.mark.parametrize("is_later", [False, True])
+def test_the_files_of_a_private_folder_are_private(two, is_later) -> None:
+    """Also in a subfolder, and until the folder is opened again."""
+    here, there = (each.folder / "Diary" for each in two)
+    (here / "2027").mkdir(parents=True)
+    for name in NAMES:
+        save(two[0], f"Diary/2027/{name}", 0o644, name)
+    save(two[0], "list.md", 0o644, "milk")
+    two[0].folder.chmod(0o700)
+    if is_later:
+        exchange(*two)
+
+    for folder_mode, mode in ((0o700, 0o600), (0o750, 0o640), (0o755, 0o644)):
+        here.chmod(folder_mode)
+        exchange(*two)
+
+        found = {stat.S_IMODE(e.stat().st_mode) for e in (there / "2027").iterdir()}
+        assert found == {mode}
+        assert modes(two[1])["list.md"] == 0o644
+
+
 def test_no_other_bits_travel(two) -> None:
     """Neither setuid nor the right of all to write, whatever a node says."""
     laptop, phone = two
