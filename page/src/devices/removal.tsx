@@ -6,6 +6,7 @@ import type { DeviceDocument } from "../api/schema.ts";
 import type { SpaceId } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { WordsField } from "../first_run/form.tsx";
+import { wordsIn } from "../first_run/words.ts";
 import { Question } from "../shell/dialogs.tsx";
 import { tell } from "../shell/notice.tsx";
 import { spaceName } from "../shell/space_names.ts";
@@ -31,7 +32,11 @@ export function Removal({ space, device, onRemoved, onClose }: RemovalProps) {
   const remove = async () => {
     const path = { id: device.id };
     await (needsPhrase
-      ? ask("POST /v1/devices/{id}/removal", { path, body: { words: phrase } })
+      ? ask("POST /v1/devices/{id}/removal", {
+          space,
+          path,
+          body: { words: wordsIn(phrase).join(" ") },
+        })
       : ask("DELETE /v1/devices/{id}", { space, path }));
     if (space === null) {
       tell(words.removed(device.name));

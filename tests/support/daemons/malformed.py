@@ -579,6 +579,9 @@ EXAMPLES: Final = {
         ABSENT_DEVICE, document={"name": "x"}, refusal=404
     ),
     "DELETE /v1/devices/{id}": Example(ABSENT_DEVICE, refusal=404),
+    "POST /v1/devices/{id}/removal": Example(
+        ABSENT_DEVICE, document={"words": "none"}, refusal=422
+    ),
     "GET /v1/devices/{id}/missing": Example(ABSENT_DEVICE, refusal=404),
     "PUT /v1/enrolment": Example(document={"words": "none"}, refusal=422),
     "GET /v1/relays": Example(),
