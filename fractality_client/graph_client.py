@@ -266,7 +266,8 @@ class GraphClient:
         metadata: Mapping[str, Any] | None = None,
     ) -> shapes.NodeDocument:
         """Create a node with a new key, made from its first plain words."""
-        key = new_thought_key(label, os.urandom(END_BYTES))
+        is_shared = self._client.space is not None
+        key = new_thought_key(label, os.urandom(END_BYTES), is_shared=is_shared)
         return self.put(
             key, label, node_type=node_type, network=network, metadata=metadata
         )

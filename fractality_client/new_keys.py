@@ -28,14 +28,15 @@ def new_key(text: str, randomness: bytes) -> str:
     return f"{key_stem(text)}-{end}"
 
 
-def new_thought_key(label: str, randomness: bytes) -> str:
+def new_thought_key(label: str, randomness: bytes, *, is_shared: bool = False) -> str:
     """Return a key for a typed label, without the words that may be a secret.
 
     A key outlives the erasure of its node. So it has only plain words, never the last
-    word or one after a colon, and no word of a label that names a password.
+    word or one after a colon, and no word of a label that names a password. In a
+    shared space it has none: later members would read them.
     """
     text = unicodedata.normalize("NFC", label).strip()
-    if _SECRET_NAME.search(text.lower()):
+    if is_shared or _SECRET_NAME.search(text.lower()):
         return new_key("", randomness)
     name, *value = re.split(r"[:=]\s", text.partition("\n")[0], maxsplit=1)
     words = [word for word in name.split() if any(map(str.isalnum, word))]

@@ -41,6 +41,12 @@ def original_name(name: str) -> str | None:
     return None if marked is None else marked[1] + marked[2]
 
 
+def copy_mark_in(name: str) -> str:
+    """Return the mark of a copy in a key or path; empty if it has none."""
+    marked = _MARKED.fullmatch(name)
+    return "" if marked is None else name[marked.end(1) : marked.start(2)]
+
+
 def cause_of(node: Node) -> CopyCause | None:
     """Return why a conflict copy of an Obsidian settings file was made, or None."""
     causes: tuple[CopyCause, ...] = get_args(CopyCause)

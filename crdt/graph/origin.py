@@ -16,6 +16,7 @@ import msgspec
 from crdt.errors import InvalidError
 from crdt.graph.records import Metadata, Node
 from crdt.graph.replaced_files import as_successor
+from crdt.graph.schema import WITHHELD
 from crdt.ids import NodeKey, check_key
 
 PROGRAM: Final = ".fractality/"
@@ -358,8 +359,19 @@ def as_used(metadata: Metadata) -> Metadata:
 
     A node that an edit has revived still has those fields.
     """
-    reasons = _UNUSED, _BECAME, _ERASED
+    reasons = _UNUSED, _BECAME, _ERASED, WITHHELD
     return {name: value for name, value in metadata.items() if name not in reasons}
+
+
+def trash_marks(metadata: Metadata) -> Metadata:
+    """Return the fields that say where a trashed node went. They hold no content."""
+    marks = _UNUSED, _BECAME, MOVED, FORWARDED
+    return {name: metadata[name] for name in marks if name in metadata}
+
+
+def without_blank_marks(metadata: Metadata) -> Metadata:
+    """Return the metadata without the fields that mark a node as blank."""
+    return {n: each for n, each in metadata.items() if n not in {_ERASED, WITHHELD}}
 
 
 def as_become(metadata: Metadata, key: NodeKey) -> Metadata:

@@ -47,6 +47,8 @@ SEPARATOR: Final = "\x1f"
 _METADATA: Final = "m."
 _REMOVAL: Final = "r."
 TOMBSTONE: Final = "!"
+WITHHELD: Final = ".fractality/withheld"
+"""Metadata name: the time since which a node is in the trash, whatever is edited."""
 _WEIGHT: Final = "w"
 _BODY: Final = "b"
 _HASH_BYTES: Final = 9
@@ -266,7 +268,7 @@ def fold_node(
         if lone is None or not _is_sound(lone.created_ms, lone.label):
             return None
         content = lone.label, lone.type, lone.metadata, lone.network
-        return Node(key, *content, lone.created_ms, lone.created_ms, 1)
+        return _if_withheld(Node(key, *content, lone.created_ms, lone.created_ms, 1))
     bases, overlays = _bases_and_overlays(entries)
     if not bases:
         return None
@@ -291,8 +293,28 @@ def fold_node(
     place = entries, overlays, _node_fields(node)
     deleted_ms = _deleted_ms(*place, written, lambda: edges()[key])
     if deleted_ms is None:
-        return node
+        return _if_withheld(node)
     return msgspec.structs.replace(node, deleted_ms=deleted_ms)
+
+
+def _if_withheld(node: Node) -> Node:
+    """Return a node in the trash if it is withheld, else as it is."""
+    since_ms = node.metadata.get(WITHHELD)
+    if isinstance(since_ms, int) and 0 <= since_ms <= MAX_TIME_MS:
+        return msgspec.structs.replace(node, deleted_ms=int(since_ms))
+    return node
+
+
+def is_edit_entry(suffix: str) -> bool:
+    """Whether an entry of a node records an edit or a restore."""
+    kind = suffix.partition(".")[0]
+    return kind in {"label", "type", "network", "m", "r", _BODY, TOMBSTONE}
+
+
+def stamp_of(value: str) -> tuple[int, int] | None:
+    """Return the time and version of an overlay, None if it is invalid."""
+    overlay = _overlay(value)
+    return None if overlay is None else (overlay.time_ms, overlay.version)
 
 
 def written_metadata(entries: Mapping[str, str]) -> Metadata:

@@ -14,6 +14,7 @@ from crdt.replica.checkpoint_reader import CheckpointInstaller
 from crdt.replica.commands.bringing_back import (
     emptied_text,
     refill_restored,
+    revive_edited,
     trash_lost_node,
 )
 from crdt.replica.commands.crossed_renames import has_crossed, join_crossed
@@ -99,6 +100,7 @@ class FollowUps(msgspec.Struct, frozen=True):
                         merge_versions(batch, number, may_write=may_write)
                         if may_write:
                             refill_restored(batch, number)
+                            revive_edited(batch, number)
             is_writable = self.writer.refusal is None
             if is_writable and has_crossed(self.writer.connection, self.writer.index):
                 with self.writer.batch(OWN_DEVICE, now_ms) as batch:

@@ -297,6 +297,7 @@ class GraphWriter:
         try:
             with self.transaction() as totals:
                 yield batch
+                batch.refill()
                 if batch.skips_envelope:
                     self._outbox.skip_envelope(totals, batch.skipped)
                 changes = self._write(batch, totals)

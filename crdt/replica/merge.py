@@ -41,7 +41,14 @@ from crdt.graph.origin import CONFLICT
 from crdt.graph.placements import claims_in, without_claims
 from crdt.graph.properties import FIELDS, is_merged, merged_values, with_fields
 from crdt.graph.records import DEFAULT_EDGE_TYPE, Edge, Node, is_same
-from crdt.graph.schema import SEPARATOR, TOMBSTONE, Entries, fold_edge, fold_node
+from crdt.graph.schema import (
+    SEPARATOR,
+    TOMBSTONE,
+    WITHHELD,
+    Entries,
+    fold_edge,
+    fold_node,
+)
 from crdt.graph.shard_content import (
     AllEntries,
     EdgePlace,
@@ -55,6 +62,7 @@ from crdt.replica.commands.renamed_folders import note_revival
 from crdt.replica.late_edits import note_late_records
 from crdt.replica.merging_bodies import merge_body
 from crdt.replica.staging.arrived_erasures import note_erasure, note_lost_node
+from crdt.replica.staging.staged_withholding import drop_copy, with_copy
 from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.devices import OWN_DEVICE
 from crdt.store.property_changes import note_properties, note_replaced
@@ -335,7 +343,11 @@ def _stage_node(
     number = batch.ensure_number(key)
     before = batch.node(number)
     after = fold_node(key, entries, lambda: batch.written(number), edges)
+    is_withheld = after is not None and WITHHELD in after.metadata
     if after is not None:
+        created = [each for each in written if written[each] == _Written.NEW]
+        if is_withheld:
+            after = with_copy(batch, number, (before, after), entries, created)
         if batch.has_body(number):
             after = msgspec.structs.replace(after, has_body=True)
         if before is not None and batch.origin is not None:
@@ -356,14 +368,16 @@ def _stage_node(
             note_late_records(batch, number, after)
         note_merged_node(batch, (before, after), entries, written)
         note_revival(batch, before, after)
-        created = [each for each in written if written[each] == _Written.NEW]
         note_erasure(batch, (before, after), entries, created)
         was_in_trash = before is not None and before.deleted_ms is not None
         if has_branch_entry(entries if was_in_trash else written):
             batch.unchecked.add(key)
+        if was_in_trash and not is_withheld and drop_copy(batch, number):
+            after = msgspec.structs.replace(after, has_body=batch.has_body(number))
         batch.set_node(number, before, after)
     elif before is not None:
         note_lost_node(batch, number, before)
+        drop_copy(batch, number)
         batch.make_ghost(number, before)
 
 

@@ -1,5 +1,7 @@
 """Merges another device's change into a body, and notes it as a version of the text."""
 
+from collections.abc import Mapping
+
 from msgspec.structs import replace
 
 from crdt.envelope_log.authorship import Beginning, body_document, grown_clocks
@@ -11,10 +13,12 @@ from crdt.replica.late_edits import is_in_base, is_late, is_late_checkpoint
 from crdt.replica.staging.joined_texts import MAX_CHARACTERS, JoinedText
 from crdt.replica.staging.mass_deletions import Deletion
 from crdt.replica.staging.write_batch import WriteBatch
+from crdt.store.bodies import OpenBody
 from crdt.store.devices import OWN_DEVICE
 from crdt.store.editors import claim_editors
 from crdt.store.property_changes import note_invalid_front
 from crdt.store.text_versions import is_unmerged
+from crdt.store.withheld_trash import write_text_hash
 from crdt.yjs.derived_clients import is_derived, read_first_text
 from crdt.yjs.profile import BODY
 from crdt.yjs.update import ParsedUpdate, parse
@@ -35,8 +39,9 @@ def merge_body(
     content. Raises `MalformedError` or `ForgedError`.
     """
     number = batch.ensure_number(change.node)
-    first = read_first_text(change.update)
-    if first and first[0] != batch.client_id and not batch.bodies.has(number):
+    first, withheld = read_first_text(change.update), batch.withheld_text(number)
+    is_first = first and first[0] != batch.client_id and not batch.bodies.has(number)
+    if first and is_first and withheld is None:
         return _merge_first_text(batch, number, change, first, author)
     parsed = parsed or parse(change.update, BODY)
     document = batch.bodies.load(number)
@@ -47,6 +52,11 @@ def merge_body(
         editors = document.editors.of(author, before.keys())
         document.apply(change.update, editors, parsed)
         document.editors.claim(document.writers, author)
+    beginnings = _beginnings(number, document, before, parsed)
+    if withheld is not None:
+        batch.bodies.save(number, document)
+        write_text_hash(batch.connection, number, withheld)
+        return beginnings
     merged = document.text()
     is_by_letters = False
     if author is not None and not is_in_base(batch, number, parsed):
@@ -69,6 +79,13 @@ def merge_body(
             _note_joined(batch, JoinedText(change.node, merged, document.text_apart()))
     batch.set_body(number, merged, hashes, (change,))
     batch.fold_again(number)
+    return beginnings
+
+
+def _beginnings(
+    number: int, document: OpenBody, before: Mapping[int, int], parsed: ParsedUpdate
+) -> list[Beginning]:
+    """Return the first clocks that an update added to those `before`."""
     place = body_document(number)
     again = [
         (place, client, 0)

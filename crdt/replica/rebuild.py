@@ -38,13 +38,14 @@ from crdt.read_model.rows import (
 from crdt.read_model.saved_index import load_index
 from crdt.read_model.text_search.text_index import ALL_INDEXED, replace_texts
 from crdt.store import journal
-from crdt.store.bodies import load_body
+from crdt.store.bodies import load_body, load_text
 from crdt.store.change_feed import FeedStamps, reset_feed
 from crdt.store.database import Database
 from crdt.store.journal import Totals, read_totals, write_totals
 from crdt.store.shards import Shards
 from crdt.store.sqlite_errors import store_errors
 from crdt.store.store_files import commit_number
+from crdt.store.withheld_trash import read_withheld_fields, write_text_hash
 
 _EMPTY_THE_READ_MODEL: Final = f"""
     {EMPTY_NODES};
@@ -158,8 +159,13 @@ class _Building:
                     element = digest.node_element(self.keys.digest_key, node)
                     self.sum_of_elements += element
                 continue
-            text = self._body(number)
+            text = load_text(self.connection, number)
+            write_text_hash(self.connection, number, text)
             shown = msgspec.structs.replace(node, has_body=bool(text))
+            if node.deleted_ms is not None and (
+                copy := read_withheld_fields(self.connection, number)
+            ):
+                shown = copy.shown(shown)
             rows.append((number, shown, text))
             if shown.deleted_ms is None:
                 self._count_node(shown, text)
@@ -200,15 +206,6 @@ class _Building:
     def _written(self, key: NodeKey) -> int:
         number = self.index.keys.number(key)
         return sum(load_body(self.connection, number, 1).clocks().values())
-
-    def _body(self, number: int) -> str:
-        """Return the text of a body, empty if none, and update its stored hash."""
-        text = load_body(self.connection, number, 1).text()
-        text_hash = hashlib.sha256(text.encode()).digest() if text else b""
-        self.connection.execute(
-            "UPDATE body SET text_hash = ? WHERE node = ?", (text_hash, number)
-        )
-        return text
 
     def _count_node(self, node: Node, text: str) -> None:
         key = self.keys.digest_key

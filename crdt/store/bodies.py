@@ -10,8 +10,8 @@ Rules of this file:
 """
 
 import hashlib
-from collections.abc import Iterable
-from typing import Final, NamedTuple
+from collections.abc import Iterable, Sequence
+from typing import Any, Final, NamedTuple
 
 import apsw
 import msgspec
@@ -26,6 +26,7 @@ from crdt.store.base_texts import (
     is_based_on,
 )
 from crdt.store.editors import BodyEditors
+from crdt.store.withheld_trash import WITHHELD_TEXT
 from crdt.yjs.derived_clients import read_first_text
 from crdt.yjs.document import BodyDocument, BodySummary, merge
 from crdt.yjs.update import decode_state_vector
@@ -45,6 +46,10 @@ _SHORT_BYTES: Final = 1024
 _TAIL_UPDATES: Final = 64
 _TAIL_BYTES: Final = 4096
 _TAIL: Final = "ifnull((SELECT updates FROM body_tail WHERE node = ?1), x'')"
+_LAYERS: Final = (
+    "SELECT snapshot, (SELECT text FROM base_text WHERE node = ?1 ORDER BY id DESC"
+    f" LIMIT 1), {_TAIL}, {WITHHELD_TEXT} FROM body WHERE node = ?1"
+)
 
 
 class _Stored(NamedTuple):
@@ -187,7 +192,10 @@ def load_body(connection: apsw.Connection, number: int, client_id: int) -> BodyD
 
 def load_text(connection: apsw.Connection, number: int) -> str:
     """Return the text of a node row. One that was never edited needs no document."""
-    snapshot, tail = _layers(connection, number)
+    row = connection.execute(_LAYERS, (number,)).fetchone()
+    if row is not None and row[3] is not None:
+        return bytes(row[3]).decode()
+    snapshot, tail = _decoded_layers(row)
     if not snapshot:
         return ""
     first = read_first_text(snapshot[0]) if len(snapshot) == 1 and not tail else None
@@ -326,11 +334,10 @@ def _layers(
     connection: apsw.Connection, number: int
 ) -> tuple[list[bytes], list[bytes]]:
     """Return the updates of snapshot and tail. One query sees one commit."""
-    row = connection.execute(
-        "SELECT snapshot, (SELECT text FROM base_text WHERE node = ?1"
-        f" ORDER BY id DESC LIMIT 1), {_TAIL} FROM body WHERE node = ?1",
-        (number,),
-    ).fetchone()
+    return _decoded_layers(connection.execute(_LAYERS, (number,)).fetchone())
+
+
+def _decoded_layers(row: Sequence[Any] | None) -> tuple[list[bytes], list[bytes]]:
     if row is None:
         return [], []
     return _decode_updates(inflate(row[0], row[1])), _merged_tail(row[2])

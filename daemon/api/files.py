@@ -273,7 +273,9 @@ def key_of_file(call: ScopedCall, name: str, file: FileHash) -> str:
     """Return the node key for an attachment. The same content and name give the same
     key, except for programs, which get a random one.
     """
-    key = new_key(name, file[:END_BYTES])
+    # Later members of a shared space would read the words of a key.
+    words = "file" if call.service.is_shared else name
+    key = new_key(words, file[:END_BYTES])
     if not isinstance(call.holder, Program):  # a program may not see every node
         try:
             node = call.service.reader.node(key)
@@ -283,7 +285,7 @@ def key_of_file(call: ScopedCall, name: str, file: FileHash) -> str:
         # A key has only the start of a name.
         if described and described.hash == file.hex() and node.label == name:
             return key
-    return new_key(name, os.urandom(END_BYTES))
+    return new_key(words, os.urandom(END_BYTES))
 
 
 def _attached(node: Node) -> shapes.AttachedFile | None:

@@ -32,6 +32,7 @@ from daemon.api.service import ScopedService, Service
 from daemon.api.shapes import NoQuery, TicketQuery
 from daemon.core.faults import decoding_fault
 from daemon.core.home.space_commands import with_space
+from daemon.core.writer.named_keys import with_real_keys
 from daemon.spaces.spaces import SharedSpace
 from fractality_client.messages import Message, message_enc_hook
 from transport.containment import places
@@ -252,7 +253,14 @@ def aiohttp_handler(
         given = {"query": query} if takes_query else {}
         if decode is not None:
             given["body"] = await _decoded_body(request, decode, route.max_body_bytes)
-        rest = request, request.match_info, holder, shown
+        path: Mapping[str, str] = request.match_info
+        if isinstance(seen, ScopedService) and seen.is_shared:  # not at a first run
+            resolve = seen.real_key
+            given = {name: with_real_keys(e, resolve) for name, e in given.items()}
+            path = {
+                name: resolve(e) if name == "key" else e for name, e in path.items()
+            }
+        rest = request, path, holder, shown
         call = (
             Call(seen, *rest) if isinstance(seen, Service) else ScopedCall(seen, *rest)
         )

@@ -132,6 +132,8 @@ class ScopedService(ServedHome, kw_only=True):
 
     is_shared: bool
     """Whether it is a shared space. Then `home` is its folder in the home."""
+    real_key: Callable[[str], str]
+    """Of a shared space: returns the key of the node that a request means by a key."""
     personal: "Service | None"
     """Of a shared space: the daemon's personal space."""
     spaces: SharedSpaces["Service"]

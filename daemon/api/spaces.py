@@ -336,7 +336,7 @@ async def post_space_invitation(call: Call, body: MemberContent) -> web.Response
     async with _using(call) as service:
         role = None if body.role is None else Role(body.role)
         offer = members.offer_for(service.mesh.view, body.member, role)
-        await members.prepare_for_newcomer(service)
+        await members.prepare_for_newcomer(service, offer.member)
         lasting = (
             await _invitations(service).issue(offer, body.days) if body.days else None
         )

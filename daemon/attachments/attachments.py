@@ -81,6 +81,10 @@ class AttachmentDeps(msgspec.Struct, frozen=True):
     clocks: Clocks
     limit: int | None
     """Maximum bytes to store here, of the most recently opened files; None for all."""
+    is_shared: bool = False
+    """Then others get only the files that a node describes: a new member must not get
+    replaced and deleted ones.
+    """
 
 
 class FileCopies(msgspec.Struct, frozen=True):
@@ -124,6 +128,7 @@ class Attachments(RunningPart):
             lost=lambda file: self._fetch([file]),
             changed=self._tell,
             former=self._history.former,
+            may_give=self._is_described if deps.is_shared else None,
         )
         self.has_changes: Final = asyncio.Event()
         """Set when a file has arrived or its node has changed; see `TextIndexer`."""
@@ -187,6 +192,11 @@ class Attachments(RunningPart):
         if file not in self.references:
             await self.follow_up()
         return self.references.described(file)
+
+    async def _is_described(self, file: FileHash) -> bool:
+        if file not in self.references:
+            await self.follow_up()
+        return file in self.references
 
     async def follow_up(self) -> None:
         """Wait until `references` is up to date with the last commit.
@@ -324,6 +334,11 @@ class Attachments(RunningPart):
         """Return the size of a complete local file, else None."""
         held = self.local_files.held.get(file)
         return None if held is None else held.size
+
+    def given_size(self, file: FileHash) -> int | None:
+        """Return the size of a complete local file that others may have, else None."""
+        is_past = self._deps.is_shared and file not in self.references
+        return None if is_past else self.held_size(file)
 
     async def held_part(self, file: FileHash, start: int, end: int) -> bytes:
         """Return a byte range of a complete local file.
@@ -464,7 +479,11 @@ class Attachments(RunningPart):
             self._fetch({hash_of(each.hash) for each in found.values() if each})
             if any(found.values()):
                 self.has_changes.set()
-            if before != (after := set(self.references)):
+            after = set(self.references)
+            if self._deps.is_shared:  # it may have been refused while it had no node
+                for file in (after - before) & self.local_files.held.keys():
+                    self.exchange.added(file)
+            if before != after:
                 self._tell(has_new=not after <= before)
 
     async def _wait_after_fault(self, unread: dict[str, None]) -> None:

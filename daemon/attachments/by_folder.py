@@ -48,8 +48,8 @@ class CarriedAttachments(Protocol):
     def unreachable(self) -> list[WantedFile]:
         """Return the missing files that no connected device can supply."""
 
-    def held_size(self, file: FileHash) -> int | None:
-        """Return the size of a complete local file, else None."""
+    def given_size(self, file: FileHash) -> int | None:
+        """Return the size of a complete local file that others may have, else None."""
 
     async def held_part(self, file: FileHash, start: int, end: int) -> bytes:
         """Return a byte range of a complete local file."""
@@ -136,7 +136,7 @@ class FilesByFolder:
         asked = [FileHash(each) for each in wished(others, self._wall_ms())]
         plan = plan_files(
             FileNeeds(self._files.unreachable(), asked, self._owed().to_write),
-            self._files.held_size,
+            self._files.given_size,
             lambda file: bool(names) and all(self._parts(names, file.hash, file.size)),
         )
         return msgspec.structs.replace(plan, leave=within_room(plan.leave))
@@ -239,7 +239,7 @@ class FilesByFolder:
         listed, names = self._own_lists(plan.ask), by_nonce(self._folder.names)
         for file, size in plan.leave.items():
             listed.update(filter(None, self._parts(names, file, size)))
-        is_gone = any(self._files.held_size(each) is None for each in self._left)
+        is_gone = any(self._files.given_size(each) is None for each in self._left)
         await self._folder.tidy(listed, self._wall_ms(), 0 if is_gone else _SPARE_MS)
         if is_gone:
             self._left.clear()

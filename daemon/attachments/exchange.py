@@ -120,14 +120,17 @@ class FileExchange(RunningPart, MeshListener):
         lost: Callable[[FileHash], None] = lambda file: None,
         changed: Callable[[], None] = lambda: None,
         former: Callable[[FileHash], Awaitable[FileHash | None]] | None = None,
+        may_give: Callable[[FileHash], Awaitable[bool]] | None = None,
     ) -> None:
         """`keeps_all` is announced to other devices.
 
         `lost` is called when a file is damaged here and must be fetched, and `changed`
         when the files of this device or a connected one may have changed. `former`
-        returns the stored version that a file replaces.
+        returns the stored version that a file replaces, and `may_give` whether other
+        devices may have a file.
         """
         self._former = former
+        self._may_give = may_give
         self.piped_in: Final = Counter[DeviceId]()
         self.piped_out: Final = Counter[DeviceId]()
         """The bytes that went through the pipes of each connected device."""
@@ -493,6 +496,8 @@ class FileExchange(RunningPart, MeshListener):
         Raises `NotFoundError` or a `StoreError`.
         """
         self.note_activity()
+        if self._may_give is not None and not await self._may_give(file):
+            raise NotFoundError(_NOWHERE)
         try:
             return await self._local_files.run(lambda store: store.piece(file, index))
         except DamagedError:

@@ -258,7 +258,7 @@ class RelayVisit:
         if await self._upload_next():
             return True
         plan = plan_files(
-            self._known.needs(), self._known.files.held_size, self._is_there
+            self._known.needs(), self._known.files.given_size, self._is_there
         )
         self._offer(plan.take)
         self._to_give = iter(plan.leave.items())

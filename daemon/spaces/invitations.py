@@ -117,7 +117,7 @@ class SpaceInvitations(RunningPart):
             is_over = pairing is None or pairing.status().state == "ended"
             if is_over or message != self._hellos[secret]:
                 await self._by_code.cancel(issued.member)  # both admit one device
-                await prepare_for_newcomer(self._space)
+                await prepare_for_newcomer(self._space, issued.member)
                 pairing = self._by_code.another()
                 offer = MemberOffer(issued.member, issued.role)
                 await pairing.open(offer, long_code(secret))

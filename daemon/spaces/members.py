@@ -162,10 +162,15 @@ def _check_admin(view: SpaceView) -> None:
         raise NotGrantedError(message)
 
 
-async def prepare_for_newcomer(space: RunningSpace) -> None:
-    """Drop the original labels and properties that edited notes still store, so that a
-    new member cannot read them.
+async def prepare_for_newcomer(space: RunningSpace, name: str) -> None:
+    """Take what a new member must not get out of the graph: the trash, and the first
+    labels and properties of edited notes.
     """
+    is_new = _find(space.mesh.view, name) is None
+    while is_new and await space.owner.run(
+        lambda each: each.erasures.withhold_trash(space.wall_ms())
+    ):
+        pass
 
     def drop(some: Sequence[ShardNumber], replica: Replica) -> None:
         replica.erasures.drop_first_values(some, space.wall_ms())

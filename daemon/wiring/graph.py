@@ -170,6 +170,7 @@ async def open_attachments(store: OpenStore, mesh: Mesh) -> Attachments:
         others=lambda: mesh.view.other_devices,
         clocks=clocks,
         limit=None if megabytes is None else megabytes * 1_000_000,
+        is_shared=owner.replica.is_shared,
     )
     local_files = LocalFiles(
         FileStore(store.home, key, clocks.randomness), clocks.wall_ms

@@ -24,6 +24,7 @@ from daemon.core.home.home import has_store, home_token_check, locked
 from daemon.core.home.home_exchange import install_joined_device
 from daemon.core.home.migrations.upgrade import upgrade_home
 from daemon.core.version import VERSION
+from daemon.core.writer.named_keys import real_key
 from daemon.core.writer.owner import Owner
 from daemon.embeddings.model_choice import ModelChoice
 from daemon.embeddings.model_downloads import ModelDownloads
@@ -226,6 +227,7 @@ async def _open_service(
     service = Service(
         home=store.home,
         is_shared=personal is not None,
+        real_key=partial(real_key, index),
         personal=personal,
         spaces=spaces,
         space_joiner=joiner,

@@ -1,11 +1,14 @@
 """A new member of a shared space gets no earlier texts, whichever devices are off."""
 
+from hashlib import sha256
+
 from tests.support.daemons.daemons import node_path, wait_until
 from tests.support.daemons.device_groups import start
 from tests.support.daemons.households import household, run, wait_node, wait_role
 from tests.support.daemons.spaces import in_space, join_space, new_space, wait_equal
 from tests.support.relay.running import relays
 from tests.support.replicas.remains import (
+    folder_of_space,
     in_home,
     in_records,
     of_folder,
@@ -14,6 +17,7 @@ from tests.support.replicas.remains import (
 )
 
 EARLIER = ("zzzremovedline", "zzzformerlabel", "zzztrashedline", "zzzfirstvalue")
+TRASH = "zzzlasttext"
 ERASED = "zzzerasedtext"
 OFFLINE = "zzzofflineline"
 
@@ -22,6 +26,14 @@ def put_text(api, key, text):
     assert (
         api.request("PUT", node_path(key, "/body"), content=text.encode()).status == 204
     )
+
+
+def file_path(content):
+    return f"/v1/files/{sha256(content).hexdigest()}"
+
+
+def stored_files(daemon, space):
+    return len([*(folder_of_space(daemon.home, space) / "files").iterdir()])
 
 
 def write_and_erase(daemon, space):
@@ -50,7 +62,7 @@ def write_and_remove(api):
     api.request("POST", "/v1/sync", {"wait": True})
     api.put_node("list", "List")
     put_text(api, "list", "milk\n")
-    put_text(api, "old", "kept\n")
+    put_text(api, "old", f"{TRASH}\n")
     api.request("DELETE", node_path("old"))
 
 
@@ -78,7 +90,7 @@ def test_no_way_brings_earlier_texts():
         def on_the_way():
             at_ada.request("POST", "/v1/sync", {"wait": True})
             records = [*of_relay(relay), *of_folder(stick, held.identity)]
-            return in_records(records, held.keys, *EARLIER, OFFLINE)
+            return in_records(records, held.keys, *EARLIER, OFFLINE, TRASH)
 
         assert on_the_way() >= {*EARLIER}
 
@@ -95,6 +107,34 @@ def test_no_way_brings_earlier_texts():
         assert at_bob.get(node_path("list"))["label"] == "List"
         assert at_bob.request("GET", node_path("old")).status == 404
         assert in_home(ada.home, EARLIER[-1], space=space)  # her history stays
-        for marker in (*EARLIER, ERASED, OFFLINE):
+        for marker in (*EARLIER, ERASED, OFFLINE, TRASH):
             assert in_home(bob.home, marker, space=space) == set(), marker
         assert not on_the_way()
+        assert at_ada.get("/v1/trash/old")["body"] == f"{TRASH}\n"
+
+
+def test_no_former_name_and_no_replaced_attachment_arrives():
+    """A program still finds the note by its first name."""
+    with household() as house:
+        ada, bob = house.first("ada"), house.first("bob")
+        space = new_space(ada)
+        at_ada, folder = in_space(ada, space), house.folder / "family"
+        folder.mkdir()
+        (folder / "zzzdivorce.md").write_text("![[scan.png]]\n")
+        (folder / "scan.png").write_bytes(b"first")
+        run(ada, "folder", "add", folder, "--space", space)
+        wait_until(lambda: at_ada.request("GET", file_path(b"first")).status == 200)
+        key = at_ada.get(node_path("zzzdivorce"))["key"]
+        (folder / "zzzdivorce.md").rename(folder / "Plans.md")
+        (folder / "scan.png").write_bytes(b"second")
+        wait_until(lambda: at_ada.request("GET", file_path(b"second")).status == 200)
+        wait_until(lambda: at_ada.get(node_path(key))["label"] == "Plans")
+
+        at_bob = join_space(ada, space, bob, "Bob")
+
+        wait_equal(at_ada, at_bob)
+        wait_until(lambda: at_bob.request("GET", file_path(b"second")).status == 200)
+        assert (stored_files(ada, space), stored_files(bob, space)) == (2, 1)
+        assert in_home(bob.home, "zzzdivorce", space=space) == set()
+        put_text(at_ada, "zzzdivorce", "by a program\n")
+        wait_until(lambda: (folder / "Plans.md").read_text() == "by a program\n")

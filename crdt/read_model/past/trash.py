@@ -6,7 +6,7 @@ from typing import Final
 
 import apsw
 
-from crdt.graph.origin import IS_PERSONAL_COPY, NOT_ERASED, NOT_SET_ASIDE
+from crdt.graph.origin import IS_PERSONAL_COPY, NOT_ERASED, NOT_SET_ASIDE, ORIGIN
 from crdt.graph.records import Node
 from crdt.graph.schema import MAX_TIME_MS
 from crdt.index.graph_index import TRASHED
@@ -18,6 +18,7 @@ from crdt.read_model.past.node_past import (
     last_heard_ms,
 )
 from crdt.read_model.rows import NODE_COLUMNS, to_node
+from crdt.store.withheld_trash import IS_WITHHELD
 
 _HAS_CONTENT: Final = (
     f"state = {TRASHED} AND ({NOT_ERASED}) AND ({NOT_SET_ASIDE} OR"
@@ -72,6 +73,16 @@ def expired_nodes(
         f" time_ms >= ?1) AND (NOT {IS_PERSONAL_COPY} OR"
         " key IN (SELECT value FROM json_each(?3))) LIMIT ?2",
         (before_ms, limit, json.dumps(ended)),
+    )
+    return [to_node(row) for row in rows]
+
+
+def nodes_to_withhold(connection: apsw.Connection, limit: int) -> list[Node]:
+    """Return trashed nodes whose content or file name a new member would get."""
+    rows = connection.execute(
+        f"SELECT {NODE_COLUMNS} FROM node WHERE state = {TRASHED} AND NOT {IS_WITHHELD}"
+        f" AND ({_HAS_CONTENT} OR instr(metadata, '\"{ORIGIN}\":')) LIMIT ?",
+        (limit,),
     )
     return [to_node(row) for row in rows]
 

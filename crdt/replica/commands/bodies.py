@@ -82,6 +82,7 @@ def edit_text(batch: WriteBatch, command: EditText) -> Outcome:
 def edit_body(batch: WriteBatch, command: EditBody) -> Outcome:
     """Stage the updates of an editor."""
     number, node = visible_node(batch, command.key)
+    batch.refill()
     document = batch.bodies.load(number)
     before = document.text()
     size = len(before.encode())

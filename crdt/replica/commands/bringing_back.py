@@ -11,10 +11,10 @@ from crdt.graph.schema import TOMBSTONE
 from crdt.ids import MAX_BODY_BYTES
 from crdt.merging.results import MergedText
 from crdt.merging.unknown_base import both_versions
-from crdt.read_model.past.node_past import changes_of, replaced_since
+from crdt.read_model.past.node_past import UNDO_REQUEST, changes_of, replaced_since
 from crdt.read_model.past.undo_plan import FormerNode
 from crdt.replica.commands.conflict_recording import record_conflicts
-from crdt.replica.commands.nodes import restore_node, to_trash
+from crdt.replica.commands.nodes import restore_node, revive, to_trash
 from crdt.replica.commands.outcome import Outcome
 from crdt.replica.commands.undo import revert
 from crdt.replica.staging.write_batch import WriteBatch
@@ -26,6 +26,7 @@ from crdt.store.erasures import (
     write_lost,
     write_pending,
 )
+from crdt.store.withheld_trash import read_withheld_fields
 from fractality_client.messages import Message
 
 
@@ -89,6 +90,14 @@ def refill_restored(batch: WriteBatch, number: int) -> None:
     fields = replace(before.fields, metadata=metadata, is_deleted=False)
     revert(batch, number, FormerNode(fields, merged.text, before.edges))
     record_conflicts(batch, number, merged)
+
+
+def revive_edited(batch: WriteBatch, number: int) -> None:
+    """Bring back a withheld node that was edited here: an edit wins over a deletion."""
+    node, fields = batch.node(number), read_withheld_fields(batch.connection, number)
+    if node is not None and fields is not None and fields.is_edited:
+        batch.past.begin(UNDO_REQUEST)
+        revive(batch, number, node)
 
 
 def emptied_text(batch: WriteBatch, number: int, *, is_in_trash: bool) -> str | None:

@@ -50,7 +50,7 @@ from crdt.graph.records import (
     is_same,
     is_same_node,
 )
-from crdt.graph.schema import body_stamp, is_restored, next_version
+from crdt.graph.schema import body_stamp, is_restored, next_version, node_changes
 from crdt.ids import NodeKey, check_key
 from crdt.merging.conflict_records import records_in
 from crdt.merging.stored_fronts import front_of
@@ -209,7 +209,10 @@ def revive(batch: WriteBatch, number: int, before: Node) -> None:
         updated_ms=max(before.updated_ms, batch.now_ms),
         version=next_version(before.version),
     )
-    batch.write_entries(after.key, body_stamp(after))
+    known = msgspec.structs.replace(
+        batch.as_in_shard(number, before, after), deleted_ms=None
+    )
+    batch.write_entries(after.key, node_changes(known, after) | body_stamp(after))
     batch.set_node(number, before, after)
 
 

@@ -16,6 +16,7 @@ from crdt.graph.erasure import (
 from crdt.graph.records import Node
 from crdt.graph.schema import SEPARATOR, edge_prefix, node_prefix
 from crdt.graph.shard_content import AllEntries, ShardContent, shard_content
+from crdt.graph.withholding import withheld_entries
 from crdt.ids import NodeKey, ShardNumber, shard_of
 from crdt.replica.merge import stage_difference
 from crdt.replica.staging.write_batch import WriteBatch
@@ -63,6 +64,26 @@ def stage_new_bases(batch: WriteBatch, shard: ShardNumber) -> None:
         for suffix in (e for e in new if e.startswith("@") and new != entries):
             held.pop((NODES, node_prefix(key) + suffix), None)
     _write(batch, shard, before, held, _flat(content))
+
+
+def stage_withholding(batch: WriteBatch, nodes: Iterable[Node]) -> None:
+    """Take the content of trashed nodes out of the shards and bodies."""
+    by_shard = defaultdict[ShardNumber, list[Node]](list)
+    for node in nodes:
+        by_shard[shard_of(batch.keys.shard_secret, node.key)].append(node)
+    for shard, some in sorted(by_shard.items()):
+        before = batch.held_entries(shard)
+        content = shard_content(before, shard, batch.keys.shard_secret)
+        held, edges = _flat(content), content.edge_counts()
+        for node in some:
+            written = batch.written(batch.index.keys.number(node.key)) + edges[node.key]
+            entries = content.nodes[node.key]
+            content.nodes[node.key] = withheld_entries(
+                node, entries, batch.client_id, written
+            )
+        _write(batch, shard, before, held, _flat(content))
+        for node in some:
+            batch.empty_withheld_body(batch.index.keys.number(node.key), node.key)
 
 
 def _incoming(batch: WriteBatch, node: Node) -> Iterator[tuple[NodeKey, str]]:

@@ -21,11 +21,19 @@ from crdt.graph.records import UNLISTED, Node
 from crdt.ids import DeviceId, NodeKey, ShardNumber, shard_of
 from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.read_model.past.past_blocks import newest_change
-from crdt.read_model.past.trash import count_restorable, expired_nodes
+from crdt.read_model.past.trash import (
+    count_restorable,
+    expired_nodes,
+    nodes_to_withhold,
+)
 from crdt.read_model.rows import read_node
 from crdt.read_model.text_search.word_forms import clear_stem_cache
 from crdt.replica.commands.bringing_back import cancel_erasure
-from crdt.replica.erasing.erasure_commit import stage_erasure, stage_new_bases
+from crdt.replica.erasing.erasure_commit import (
+    stage_erasure,
+    stage_new_bases,
+    stage_withholding,
+)
 from crdt.replica.erasing.node_scrub import former_files, scrub_node, sources_of
 from crdt.replica.erasing.region_names import drop_unused_words
 from crdt.replica.erasing.store_scrub import StoreScrub
@@ -126,6 +134,20 @@ class Erasures:
                 batch.past.begin(UNDO_REQUEST)
                 for shard in shards:
                     stage_new_bases(batch, shard)
+
+    def withhold_trash(self, now_ms: int) -> bool:
+        """Withhold some trashed nodes from new members; return whether there were any.
+
+        Does nothing while read-only or installing a checkpoint.
+        """
+        if self._writer.refusal is not None or self._is_installing():
+            return False
+        with store_errors():
+            if nodes := nodes_to_withhold(self._connection, AT_ONCE):
+                with self._writer.batch(OWN_DEVICE, now_ms) as batch:
+                    batch.past.begin(UNDO_REQUEST)
+                    stage_withholding(batch, nodes)
+        return bool(nodes)
 
     def erase_region_words(self, now_ms: int) -> None:
         """Remove words that no label has any more from the names of regions."""

@@ -43,6 +43,7 @@ from crdt.graph.schema import (
     node_prefix,
 )
 from crdt.graph.shard_content import AllEntries, shard_content
+from crdt.graph.withholding import WithheldFields
 from crdt.ids import DeviceId, NodeKey, ShardNumber, shard_of
 from crdt.index.graph_index import GHOST, GraphIndex
 from crdt.keys.space_keys import SpaceKeys
@@ -74,6 +75,14 @@ from crdt.store.shards import EntryKey, Shards
 from crdt.store.sources.given_items import HANDED_OVER, forget_given
 from crdt.store.text_versions import TextVersions, forget_versions
 from crdt.store.unchecked_trees import note_unchecked
+from crdt.store.withheld_trash import (
+    delete_withheld_text,
+    read_withheld_fields,
+    read_withheld_text,
+    write_text_hash,
+    write_withheld_fields,
+    write_withheld_text,
+)
 from crdt.yjs.derived_clients import first_update
 from crdt.yjs.profile import EDGES, NODES
 from crdt.yjs.versions import VersionKind
@@ -143,6 +152,8 @@ class WriteBatch:
     """The total length of the texts in `joined`."""
     unchecked: set[NodeKey] = field(default_factory=set)
     """Nodes whose position in a tree must be checked after the merged changes."""
+    refills: dict[int, NodeKey] = field(default_factory=dict)
+    """Withheld nodes that were restored, and whose bodies still lack their texts."""
     counts: StagedCounts = field(init=False)
     energy: StagedEnergy = field(init=False)
     past: StagedPast = field(init=False)
@@ -208,6 +219,12 @@ class WriteBatch:
     def text(self, number: int) -> str:
         """Return the text of a node, with the changes of the batch."""
         return self.bodies.text(number) if self.has_body(number) else ""
+
+    def withheld_text(self, number: int) -> str | None:
+        """Return this device's copy of a text, if that is withheld from the body."""
+        if self.is_visible(number) and number not in self.refills:
+            return None
+        return read_withheld_text(self.connection, number)
 
     def has_more(self, number: int) -> bool:
         """Whether a body or energy has arrived for a node that does not exist yet."""
@@ -297,7 +314,7 @@ class WriteBatch:
                 and (use := self.handovers.next_use(after.key)).generation
             ):
                 self.write_entries(after.key, generation_entry(after, use.generation))
-        written, known = 0, before
+        written, known = 0, self.as_in_shard(number, before, after)
         if after.deleted_ms is not None:
             written = self.written(number) + len(self.index.edges.outgoing(number))
             if self.has_others and not is_unused(after):
@@ -310,6 +327,36 @@ class WriteBatch:
         if self.has_others:
             self.versions.add_fields(number, before, after)
         self.set_node(number, before, after)
+
+    def as_in_shard(self, number: int, before: Node, after: Node) -> Node:
+        """Return the node from which the entries of a local change are computed.
+
+        If the change restores a withheld node, that is the blank one. Its text is then
+        written by `refill`, unless the batch gives it another.
+        """
+        store = self.connection
+        if before.deleted_ms is None or read_withheld_fields(store, number) is None:
+            return before
+        if after.deleted_ms is not None:
+            write_withheld_fields(store, number, WithheldFields.of(after))
+            return before
+        write_withheld_fields(store, number, None)
+        self.refills[number] = after.key
+        return fold_node(after.key, self.node_entries(after.key)) or before
+
+    def refill(self) -> None:
+        """Write the texts of the withheld nodes that were restored."""
+        for number, key in [*self.refills.items()]:
+            self.write_text(number, key, lambda text: text)
+
+    def empty_withheld_body(self, number: int, key: NodeKey) -> None:
+        """Delete all characters of a body, for which a withheld text stands in."""
+        text = self.text(number)
+        if text:
+            document = self.bodies.load(number)
+            self.changes.append(BodyChange(key, document.replace("")))
+            self.bodies.save(number, document)
+            write_text_hash(self.connection, number, text)
 
     def note_edit(self, number: int, *, is_typed: bool = False) -> None:
         """Update a node's modification time and version because its body was edited.
@@ -517,14 +564,23 @@ class WriteBatch:
 
         `changed` maps the present text to the new one.
         """
+        withheld = self.withheld_text(number)
+        if self.refills.pop(number, None):
+            delete_withheld_text(self.connection, number)
+        elif withheld is not None:
+            write_withheld_text(self.connection, number, text := changed(withheld))
+            return text != withheld
         if not self.bodies.has(number):
             return self._write_first_text(number, key, changed(""))
         document = self.bodies.load(number)
-        before = document.text()
+        before = document.text() if withheld is None else withheld
         text = changed(before)
-        if before == text:
+        if before == text == document.text():
             return False
-        if self.past.request != UNDO_REQUEST or not self.mixtures.holds(number, before):
+        is_interim = self.past.request == UNDO_REQUEST and self.mixtures.holds(
+            number, before
+        )
+        if before != text and not is_interim:
             self.past.note_text(number, before, is_typed=False)
         if self.has_others:
             update = document.put(text, key)

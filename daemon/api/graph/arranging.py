@@ -273,7 +273,9 @@ async def post_tree_note(call: ScopedCall, body: NewNote) -> web.Response:
             raise scope.refusal()
         folder = body.folder or usual_folder(replica, scope)
         label, path = checked_note_path(FolderTree(replica, scope), folder, body.name)
-        key = new_thought_key(label, secrets.token_bytes(END_BYTES))
+        key = new_thought_key(
+            label, secrets.token_bytes(END_BYTES), is_shared=replica.is_shared
+        )
         commands = given.creating(replica, key, path, scope.usual_network)
         apply_whole(replica, commands, request.now_ms, step)
         request.link_created(NodeKey(key))

@@ -175,7 +175,8 @@ def _linked(
     """Run the batch `apply`, then derive properties from the front matter and edges
     from the links of the nodes that `lines` wrote.
     """
-    replica, keys = request.linker.replica, written_keys(lines)
+    replica = request.linker.replica
+    keys = written_keys(replica, lines)
     former = {
         key: body_text(replica, key) for key, has_front in keys.items() if has_front
     }

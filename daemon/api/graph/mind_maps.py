@@ -184,7 +184,7 @@ async def post_conversion(call: Call, body: ConversionContent) -> web.Response:
         from daemon.notes.moving.map_conversion import MapAsNote  # slow to load
         from daemon.notes.moving.moving import apply_whole
 
-        note = MapAsNote(request.names, root)
+        note = MapAsNote(request.names, root, is_shared=call.service.is_shared)
         if not body.dry_run:
             commands = [*note.commands()]
             apply_whole(request.linker.replica, commands, request.now_ms, step)

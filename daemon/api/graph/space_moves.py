@@ -294,7 +294,10 @@ async def _copied(node: Node, source: Service, target: Service) -> Node:
             raise ConflictError(message)
         # Without the hashes of its earlier versions.
         metadata[FILE_FIELD] = file_metadata(wanted, described.type)[FILE_FIELD]
-    key = _new_key(node) if _key_reveals_more(node) else node.key
+    is_spelled = target.is_shared and is_made_key(node.key, node.label)
+    key = node.key
+    if _key_reveals_more(node) or (is_spelled and node.type != TOPIC_TYPE):
+        key = _new_key(node, is_shared=target.is_shared)
     return msgspec.structs.replace(node, key=key, metadata=metadata)
 
 
@@ -308,8 +311,9 @@ def _key_reveals_more(node: Node) -> bool:
     return is_made and stem != key_stem("") and not words >= set(stem.split("-"))
 
 
-def _new_key(node: Node) -> NodeKey:
-    return NodeKey(new_thought_key(node.label, os.urandom(END_BYTES)))
+def _new_key(node: Node, *, is_shared: bool) -> NodeKey:
+    ending = os.urandom(END_BYTES)
+    return NodeKey(new_thought_key(node.label, ending, is_shared=is_shared))
 
 
 def _copy_key(original: NodeKey) -> NodeKey:
@@ -338,6 +342,7 @@ def _write(
 
     The file of the note goes into `source`, or else to where new notes go.
     """
+    from daemon.notes.free_keys import file_key  # slow to load
     from daemon.notes.moving.new_notes import NewNotePlace, placing  # slow to load
 
     first = original.notes[0].node
@@ -348,6 +353,7 @@ def _write(
         # file.
         with suppress(InvalidError):
             named = check_key(name[: -len(_SUFFIX)])
+            named = file_key(named, is_shared=replica.is_shared)
             copy = msgspec.structs.replace(copies[first.key], key=named)
             copies = {**copies, first.key: copy}
     commands: list[Executable] = []
@@ -356,7 +362,7 @@ def _write(
     topics = {each.node.key for each in original.notes[1:]}
     originals = {copy.node.key: key for key, copy in original.copies}
     for former, node in copies.items():
-        new_key = partial(_new_key, node)
+        new_key = partial(_new_key, node, is_shared=replica.is_shared)
         if former in originals:  # only a copy's key identifies its original
             new_key = partial(_copy_key, keys[originals[former]])
         key = new_key() if former in originals else node.key

@@ -65,7 +65,7 @@ async def post_thought(call: Call, body: shapes.ThoughtContent) -> web.Response:
     check_body(body.body)
     key = body.key
     if key is None:
-        key = new_thought_key(body.text, _randomness(call))
+        key = new_thought_key(body.text, _randomness(call), is_shared=service.is_shared)
     key = check_key(key)
     await _add(call, key, body)
     consider = None

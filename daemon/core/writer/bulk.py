@@ -6,6 +6,7 @@ threads would compete for the interpreter lock at every row that is written.
 
 from collections.abc import Sequence
 from contextlib import nullcontext
+from functools import partial
 from typing import Final
 
 import msgspec
@@ -18,6 +19,7 @@ from crdt.properties.front_matter import may_have_front
 from crdt.replica.replica import Replica
 from daemon.core.faults import decoding_fault
 from daemon.core.memory import uncollected
+from daemon.core.writer.named_keys import real_key, with_real_keys
 
 MAX_LINE_BYTES: Final = 1024 * 1024
 GROUP_BYTES: Final = 256 * 1024
@@ -61,7 +63,7 @@ def apply_lines(
     """
     numbers = [number for number, line in enumerate(lines, first_line) if line.strip()]
     with uncollected() if len(numbers) > _FEW_LINES else nullcontext():
-        asked = [_decoded(line) for line in lines if line.strip()]
+        asked = [_decoded(replica, line) for line in lines if line.strip()]
         commands = [each for each in asked if not isinstance(each, RefusedError)]
         outcomes = iter(replica.apply(commands, now_ms, request))
     answers = [
@@ -75,13 +77,13 @@ def apply_lines(
     return Applied(len(answers) - len(refusals), refusals)
 
 
-def written_keys(lines: Sequence[bytes]) -> dict[NodeKey, bool]:
+def written_keys(replica: Replica, lines: Sequence[bytes]) -> dict[NodeKey, bool]:
     """Return the keys of the nodes whose label, metadata or text `lines` write.
 
     Each maps to whether the node gets a body that begins like front matter.
     """
     keys: dict[NodeKey, bool] = {}
-    for each in (_decoded(line) for line in lines if line.strip()):
+    for each in (_decoded(replica, line) for line in lines if line.strip()):
         if isinstance(each, PutBody):
             keys[NodeKey(each.key)] = may_have_front(each.text)
         elif isinstance(each, PutNode | AddNode | PatchNode):
@@ -89,7 +91,7 @@ def written_keys(lines: Sequence[bytes]) -> dict[NodeKey, bool]:
     return keys
 
 
-def _decoded(line: bytes) -> AnyCommand | RefusedError:
+def _decoded(replica: Replica, line: bytes) -> AnyCommand | RefusedError:
     try:
         command: AnyCommand = _decoder.decode(line)
         check_asked(command)
@@ -97,4 +99,6 @@ def _decoded(line: bytes) -> AnyCommand | RefusedError:
         return error
     except (msgspec.MsgspecError, UnicodeError, RecursionError) as error:
         return decoding_fault(error)
+    if replica.is_shared:
+        return with_real_keys(command, partial(real_key, replica.index))
     return command

@@ -15,6 +15,7 @@ from collections.abc import Iterable
 from typing import Final
 
 from crdt.graph.energy import SETTINGS_TYPE
+from crdt.graph.opaque_keys import is_opaque
 from crdt.graph.origin import Origin
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
@@ -177,7 +178,7 @@ class _Names:
 
 def _is_name(key: NodeKey, label: str) -> bool:
     """Whether a key suits as a file name: it is readable, and was not generated."""
-    is_made = is_made_key(key, label) or _HASH.search(key) is not None
+    is_made = is_made_key(key, label) or is_opaque(key) or _HASH.search(key) is not None
     return not is_made and (key == label or _READABLE.search(key) is not None)
 
 

@@ -56,7 +56,13 @@ class SourceKeys:
             self.by_item.setdefault(item.name, self.in_other_table[item.name])
         key = self.by_item.get(item.name)
         if key is None or self._is_mixture(key):
-            key = free_key(self.source, item.wanted_key, partial(self._is_free, item))
+            is_file = item.is_note or item.node.type == FILE_TYPE
+            key = free_key(
+                self.source,
+                item.wanted_key,
+                partial(self._is_free, item),
+                is_opaque=is_file and self._replica.is_shared,
+            )
             self.by_item[item.name] = key
             self._made.add(key)
         return key

@@ -15,6 +15,7 @@ import msgspec
 from msgspec.structs import replace
 
 from crdt.graph.events import LOCAL, Event
+from crdt.graph.opaque_keys import opaque_key
 from crdt.graph.origin import became, origin_of
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
@@ -193,9 +194,11 @@ class GraphNames:
 
     def by_name(self, name: str, scope: LinkScope) -> Node | None:
         """Resolve a name that matches no file in the source of `scope`."""
+        keys, index = _keys_for(name, scope), self.graph.index
+        opaque = (e for e in map(opaque_key, keys) if index.keys.number(e))
         keyed = [
             node
-            for node in map(self._with_key, _keys_for(name, scope))
+            for node in map(self._with_key, (*keys, *opaque))
             if node is not None and node.type != PLACEHOLDER_TYPE
         ]
 

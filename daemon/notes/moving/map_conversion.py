@@ -55,13 +55,14 @@ _LIST_OR_HEADING: Final = re.compile(
 class MapAsNote:
     """The text of a map, and the commands that replace the map by it."""
 
-    def __init__(self, names: GraphNames, root: Node) -> None:
+    def __init__(self, names: GraphNames, root: Node, *, is_shared: bool) -> None:
         """Read the map. Raises `ConflictError` if it is too deep."""
         self._names, self._graph, self._root = names, names.graph, root
         self.key = root.key
         # The next import would undo a change, and a topic's key would name the file.
         if is_imported(root) or (root.type == TOPIC_TYPE and not has_file(root)):
-            self.key = NodeKey(new_thought_key(root.label, os.urandom(END_BYTES)))
+            ending = os.urandom(END_BYTES)
+            self.key = NodeKey(new_thought_key(root.label, ending, is_shared=is_shared))
         self._read()
         if any(each.depth > MAX_LEVELS for each in self._topics):
             message = Message(

@@ -108,7 +108,8 @@ export async function fileEntry(key: string, label: string, file: Blob, name: st
 
 /** Stores a new thought with its files, and returns its key. Its text is an entry of its own, which every daemon takes. */
 export async function capture(space: string | null, { text: label, body }: ThoughtContent, files: readonly File[] = [], share?: number): Promise<string> {
-  const key = newKey(label, crypto.getRandomValues(new Uint8Array(5)));
+  // Later members of a shared space would read the words of a key.
+  const key = newKey(space === null ? label : "", crypto.getRandomValues(new Uint8Array(5)));
   const written: NewEntry[] = body ? [{ kind: "text", key, label, read: "", text: body }] : [];
   await add(space, [{ kind: "thought", key, label }, ...written, ...(await Promise.all(files.map((file) => fileEntry(key, label, file, file.name))))], share);
   return key;

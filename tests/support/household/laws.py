@@ -1,4 +1,4 @@
-"""The five laws of a household. They share no code with the product.
+"""The laws of a household. They share no code with the product.
 
 - Text. A note has exactly the lines that nobody removed, once and as written, or a
   listed conflict names the difference. Deleted and erased notes stay away.
@@ -8,9 +8,11 @@
 - Audience. A member has only lines that a person put into a file that was shared then.
 - Truth. When all is well, the folders are equal, with their attachments. A conflict
   stays listed until a person settles it.
+- Past. A new member can decrypt no line or name that was gone before the invitation.
+- Removal. A removed computer can decrypt nothing that its remover writes afterwards.
 
-The checks of one note are here. `model` has those of whole vaults. The order of
-lines is not checked.
+The checks of one note are here. `model` has those of whole vaults, and
+`steps/outsiders.py` those of the last two laws. The order of lines is not checked.
 """
 
 from collections import Counter

@@ -85,7 +85,7 @@ def revoke(house, one):
     one.scan()
     _revoke(_device_of(one), house.other(one))
     one.is_revoked = True
-    house.repairs.append(partial(_join_again, house, one))
+    house.repairs.append(partial(join_again, house, one))
 
 
 def _device_of(one):
@@ -97,7 +97,7 @@ def _revoke(device, other):
     other.run("revoke", device, "--yes")
 
 
-def _join_again(house, one):
+def join_again(house, one):
     other = house.other(one)
     other.make_usable()
     one.turn_off(is_killed=False)
@@ -154,7 +154,7 @@ def restore(house, one):
         one.run("folder", "resume", one.vault)
     if not one.backup_knows_other:
         restored = _device_of(one)
-        _join_again(house, one)
+        join_again(house, one)
         house.let_arrive()
         # A transfer folder or a relay may have made that device known.
         other.run("revoke", restored, "--yes", check=False)

@@ -72,7 +72,8 @@ def add(
     """
     label, body = _texts(words, file)
     client = session.client()
-    key = key or new_thought_key(label, secrets.token_bytes(END_BYTES))
+    ending, is_shared = secrets.token_bytes(END_BYTES), bool(session.shared_id)
+    key = key or new_thought_key(label, ending, is_shared=is_shared)
     _refuse_taken(client, key)
     named["type"] = named.pop("node_type")
     content = {"label": label} | {name: value for name, value in named.items() if value}

@@ -19,7 +19,6 @@ from crdt.replica.replica import Replica
 from crdt.store.sources.merge_bases import read_bases
 from crdt.store.sources.notes_folders import BaselineEntry, NotesFolder
 from daemon.attachments.described import BaseFile, DescribedFile, described_file
-from daemon.formats.markdown.notes import key_of
 from daemon.notes.folders.disk.errors import CHANGED, NO_NAME_FOR_COPY, NoteChangedError
 from daemon.notes.folders.graph.file_contents import MergedFile, StoredAttachment
 from daemon.notes.folders.graph.folder_source import FolderSource
@@ -40,6 +39,7 @@ from daemon.notes.folders.reconcile.versions import (
     version_in,
     version_of,
 )
+from daemon.notes.free_keys import file_key
 
 _Result: TypeAlias = BaselineEntry | NodeKey | FractalityError
 _Changes: TypeAlias = dict[NodeKey, StoredAttachment]
@@ -309,7 +309,8 @@ class AttachmentIntake:
         """Make a conflict copy, unless another device that had the file has made it."""
         entry, item = stored.entry, copy_path(stored.item, stored.file.hash)
         known = [version_in(entry)] if entry and entry.digest == stored.digest else []
-        if known and (made := any_node(replica, key_of(item))) is not None:
+        key = file_key(item, is_shared=replica.is_shared)
+        if known and (made := any_node(replica, key)) is not None:
             copied = described_file(made)  # it may be renamed or deleted by now
             if is_erased(made) or (copied and descends(version_of(copied), known[0])):
                 return

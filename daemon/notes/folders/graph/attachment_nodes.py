@@ -26,7 +26,6 @@ from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import NotesFolder
 from daemon.attachments.described import FILE_FIELD, DescribedFile, described_file
 from daemon.formats.markdown.attachments import FILE_TYPE
-from daemon.formats.markdown.notes import key_of
 from daemon.notes.folders.graph import first_meetings
 from daemon.notes.folders.graph.file_contents import StoredAttachment
 from daemon.notes.folders.graph.folder_source import FolderSource
@@ -34,6 +33,7 @@ from daemon.notes.folders.graph.node_modes import NEW_FILE, NodeModes
 from daemon.notes.folders.note_paths import may_be_attachment
 from daemon.notes.folders.reconcile.states import NodeNow
 from daemon.notes.folders.reconcile.versions import FileVersion, state_of_file
+from daemon.notes.free_keys import file_key
 from daemon.notes.imports.parts import ReadItem
 from daemon.notes.moving.labels import file_label
 
@@ -104,10 +104,9 @@ class AttachmentNodes:
         if file is None or original is None:
             return
         item = copy_path(original, file.hash)
-        if any_node(replica, key_of(item)) is None:
-            yield from self._putting(
-                replica, item, _new_node(key_of(item), item, file), {}
-            )
+        copy = file_key(item, is_shared=replica.is_shared)
+        if any_node(replica, copy) is None:
+            yield from self._putting(replica, item, _new_node(copy, item, file), {})
         yield DeleteNode(key)
 
     def _item_of(self, node: Node) -> str:

@@ -8,6 +8,7 @@ from contextlib import suppress
 from functools import partial
 from typing import TypeAlias
 
+from crdt.graph.opaque_keys import opaque_key
 from crdt.graph.origin import (
     became,
     is_erased,
@@ -172,7 +173,9 @@ def may_be_erased(
     item = item_at(path)
     name = item[: -len(SUFFIX)] if is_note(item) else item
     key = replica.read_store(partial(item_key, source=source, item=item))
-    for each in (key,) if key else (key_of(name), key_of(f"{source}/{name}")):
+    keys = [key_of(name), key_of(f"{source}/{name}")]
+    keys += [opaque_key(each) for each in keys if replica.is_shared]
+    for each in (key,) if key else keys:
         node = any_node(replica, each)
         if node is None or not is_erased(node) or became(node) or was_moved(node):
             continue

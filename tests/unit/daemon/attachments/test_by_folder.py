@@ -59,7 +59,7 @@ class Device:
     def unreachable(self) -> list[WantedFile]:
         return [each for each in self.lacking if each.hash not in self.held]
 
-    def held_size(self, file: FileHash) -> int | None:
+    def given_size(self, file: FileHash) -> int | None:
         return len(self.held[file]) if file in self.held else None
 
     async def held_part(self, file: FileHash, start: int, end: int) -> bytes:
