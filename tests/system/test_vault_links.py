@@ -219,4 +219,5 @@ def test_a_moved_note_keeps_its_file_name(owner):
     assert owner.text("shed-2027.md") == FILES["deep/shed-2027.md"]
 
     bare = new_space(owner.daemon, "bare")
-    assert owner.post("deep/fence-1.md", "/move", {"to": bare})["key"] == "fence-1"
+    key = owner.post("deep/fence-1.md", "/move", {"to": bare})["key"]
+    assert in_space(owner.daemon, bare).get("/v1/nodes/fence-1")["key"] == key

@@ -22,6 +22,7 @@ from daemon.notes.link_tracking.vault_names import (
     PartFile,
     VaultNames,
     files_called,
+    first_names,
     names_in,
 )
 from daemon.notes.link_tracking.vault_parts import SpaceNode, VaultPart
@@ -51,11 +52,15 @@ class VaultLinks:
         self.parts: Final = parts
         self._readers = readers
 
-    async def files(self, sought: Collection[str]) -> list[PartFile]:
-        """Return the files whose base names (`last_name`) are in `sought`."""
+    async def files(
+        self, sought: Collection[str], keyed: Collection[NodeKey] = ()
+    ) -> list[PartFile]:
+        """Return the files whose base names (`last_name`) are in `sought`, and those
+        with the keys `keyed`.
+        """
         found: list[PartFile] = []
         for part in self.parts:
-            read = partial(files_called, part=part, sought=sought)
+            read = partial(files_called, part=part, sought=sought, keyed=keyed)
             found += await self._readers[part.space].read(read)
         return found
 
@@ -88,7 +93,9 @@ class VaultLinks:
     async def meant(self, space: str, writer: Node, target: str) -> SpaceNode | None:
         """Resolve a link target in the text of `writer`."""
         possible = links.possible_links(target, dialect_in(writer))
-        vault = await self.names({e for link in possible for e in names_in(link)})
+        sought = {e for link in possible for e in names_in(link)}
+        first = first_names(possible)
+        vault = VaultNames(self.parts, await self.files(sought, first), first)
 
         def find(names: GraphNames) -> SpaceNode | None:
             found = (vault.resolve(names, space, e, scope_of(writer)) for e in possible)

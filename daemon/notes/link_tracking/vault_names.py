@@ -3,23 +3,25 @@
 A link resolves, in this order, to:
 1. the file that Obsidian finds in the vault on disk;
 2. its target in its own space;
-3. a note of another space that had the name when it was first read.
+3. a note of another space that had the name when it was first read. The key of a
+   shared note is a hash, so the link must spell that note's first path in its space.
 
 Links in a note without a file are resolved in its own space first. Nothing is stored,
 so no space learns a name of another one.
 """
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 
 import msgspec
 from msgspec.structs import replace
 
+from crdt.graph.opaque_keys import opaque_key
 from crdt.ids import NodeKey
 from daemon.formats.markdown import link_paths
 from daemon.formats.markdown.links import MarkdownLink
 from daemon.formats.markdown.note_index import OTHER_SUFFIXES, NoteIndex
-from daemon.formats.markdown.notes import SUFFIX
+from daemon.formats.markdown.notes import SUFFIX, key_of
 from daemon.notes.link_tracking.vault_parts import SpaceNode, VaultPart
 from daemon.notes.links.names import GraphNames, LinkScope
 from daemon.notes.links.placeholders import only_stands
@@ -63,20 +65,39 @@ def names_in(link: MarkdownLink) -> set[str]:
     return {form for each in targets if each for form in name_forms(each)}
 
 
+def first_names(links: Iterable[MarkdownLink]) -> dict[NodeKey, str]:
+    """Return the names that links may mean, by the keys of shared notes so named."""
+    paths = (each.target.removesuffix(SUFFIX).split("/") for each in links)
+    names = {"/".join(each[at:]) for each in paths for at in range(len(each))}
+    return {opaque_key(key_of(each)): each for each in names if each}
+
+
 def files_called(
-    names: GraphNames, part: VaultPart, sought: Collection[str]
+    names: GraphNames,
+    part: VaultPart,
+    sought: Collection[str],
+    keyed: Iterable[NodeKey] = (),
 ) -> list[PartFile]:
-    """Return a vault part's files whose base names (`last_name`) are in `sought`."""
+    """Return a vault part's files whose base names (`last_name`) are in `sought`, and
+    those with the keys `keyed`.
+    """
     source = names.source(part.source)
     keys = {key for name in sought for key in source.called(name)}
+    keys.update(key for key in keyed if key in source.files)
     return [PartFile(part, key, source.files[key]) for key in sorted(keys)]
 
 
 class VaultNames:
     """Resolves the links with certain names. It never changes, so threads share it."""
 
-    def __init__(self, parts: Sequence[VaultPart], files: Iterable[PartFile]) -> None:
+    def __init__(
+        self,
+        parts: Sequence[VaultPart],
+        files: Iterable[PartFile],
+        first_names: Mapping[NodeKey, str] | None = None,
+    ) -> None:
         """`files` must include every file with one of the names to be resolved."""
+        self._first_names = first_names or {}
         self._parts = parts
         self._files: dict[NodeKey, PartFile] = {}
         self._places: dict[SpaceNode, PartFile] = {}
@@ -95,7 +116,7 @@ class VaultNames:
             present.add_attachment(each.path, entry)
         else:
             present.add(each.link_path, entry, note.names, note.day)
-            former.add(part.path_of(each.key), entry)
+            former.add(part.path_of(self._first_names.get(each.key, each.key)), entry)
 
     def file(self, node: SpaceNode | None) -> PartFile | None:
         """Return a node's file, if it is among the files that this resolver knows."""
