@@ -16,13 +16,13 @@ import pytest
 from tests.support.household.laws import BrokenLawError
 from tests.support.household.pairs import all_pairs
 from tests.support.household.playing import (
-    BROKE_OFF,
     Simulators,
     failure_report,
     play_on_real_processes,
     shrink,
     simulator_environment,
 )
+from tests.support.household.severity import BROKE_OFF
 from tests.support.household.steps.all_steps import WEIGHTS
 from tests.support.household.stories import new_story, parse
 

@@ -2,6 +2,7 @@
 
 import pytest
 
+from tests.support.household import severity
 from tests.support.household.laws import BrokenLawError
 from tests.support.household.model import Model, View
 from tests.support.household.pairs import ACTS, STALE_SAVES, all_pairs
@@ -246,3 +247,19 @@ def test_a_story_shrinks_to_the_steps_that_make_it_fail():
 
     assert (short.steps, short.setting) == (needed, {"plans": "box1", "schedule": "0"})
     assert parse(str(story)) == parse(f"# A comment.\n{story.as_line()}") == story
+
+
+@pytest.mark.parametrize(
+    ("symptoms", "counts", "status"),
+    [
+        ([], [0, 0, 0, 0], 0),
+        (["quiet: a needless conflict", "quiet: a needless question"], [0, 0, 0, 2], 3),
+        (["quiet: a needless conflict", "identity: two files"], [0, 0, 1, 1], 1),
+        (["truth: no advice brings rest"], [0, 1, 0, 0], 1),
+        (["text: a line is lost", "audience: a line leaks"], [2, 0, 0, 0], 1),
+    ],
+)
+def test_faults_are_counted_by_class(symptoms, counts, status):
+    """The exit status tells needless conflicts and questions from all that is worse."""
+    assert [*severity.counts(symptoms).values()] == counts
+    assert severity.exit_status(symptoms) == status

@@ -13,6 +13,7 @@ from contextlib import ExitStack
 from dataclasses import asdict, replace
 from pathlib import Path
 
+from tests.support.household import severity
 from tests.support.household.pairs import all_pairs
 from tests.support.household.playing import (
     Simulators,
@@ -88,7 +89,7 @@ class _Player(threading.local):
     def play(self, story):
         options, outcome = self._options, self._play(story)
         if options.twice and self._second.play(story).trace != outcome.trace:
-            return story, replace(outcome, symptom="the replay differs", detail="")
+            return story, replace(outcome, symptom=severity.REPLAY_DIFFERS, detail="")
         if outcome.symptom and not (options.no_shrink or options.pairs):
             story, short = shrink(story, outcome, self._play)
             outcome = replace(outcome, detail=short.detail)
@@ -113,9 +114,13 @@ def main():
                 print(f"==== {name}\n{report}\n", flush=True)
     for (root, symptom), count in sorted(failures.items()):
         print(f"{count:5} {root:26} {symptom}")
+    symptoms = [symptom for _, symptom in failures.elements()]
+    print()
+    for name, count in severity.counts(symptoms).items():
+        print(f"{count:5} {name}")
     seconds = time.monotonic() - began
     print(f"{failures.total()} of {len(stories)} stories failed, in {seconds:.0f} s.")
-    return bool(failures)
+    return severity.exit_status(symptoms)
 
 
 if __name__ == "__main__":

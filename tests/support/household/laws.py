@@ -20,8 +20,7 @@ from dataclasses import dataclass, field
 from itertools import combinations
 
 from tests.support.household.notes import File, dose_of, own_lines
-
-LOSSES = ("text: a line is lost", "identity: no file")
+from tests.support.household.severity import CLASS_OF
 
 
 class BrokenLawError(AssertionError):
@@ -33,6 +32,7 @@ class BrokenLawError(AssertionError):
 
 
 def require(is_kept, symptom, detail):
+    assert symptom in CLASS_OF, f"{symptom!r} needs a class in severity.py"
     if not is_kept:
         raise BrokenLawError(symptom, detail)
 

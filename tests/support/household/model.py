@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from itertools import combinations, product
 from posixpath import basename
 
-from tests.support.household import laws
+from tests.support.household import laws, severity
 from tests.support.household.histories import ALL_COMPUTERS, Edit, History
 from tests.support.household.laws import BrokenLawError, Found, require
 from tests.support.household.notes import (
@@ -266,7 +266,7 @@ class Model:
             except BrokenLawError as error:
                 errors.append(error)
         if errors:  # a lesser fault of another note must not hide a loss
-            raise min(errors, key=lambda each: each.symptom not in laws.LOSSES)
+            raise min(errors, key=lambda each: severity.rank(each.symptom))
         for folder in sorted(self._shared_folders):
             ada, bob = (_below(each.files, folder) for each in views.values())
             differing = sorted(ada.items() ^ bob.items())

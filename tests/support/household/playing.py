@@ -12,11 +12,11 @@ from tests.compat.programs import REPOSITORY, TODAY
 from tests.support.daemons.daemons import environment
 from tests.support.household.household import Household
 from tests.support.household.laws import BrokenLawError
+from tests.support.household.severity import BROKE_OFF
 from tests.support.household.steps.all_steps import STEPS
 from tests.support.household.stories import shrunk
 from tests.support.replicas.replicas import scratch_folder
 
-BROKE_OFF = "the story broke off"
 _OF_SET_UP = ("route", "plans", "files")
 
 

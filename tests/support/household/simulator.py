@@ -20,7 +20,8 @@ from dataclasses import asdict, replace
 
 from tests.support.daemons import later
 from tests.support.household.household import DAYS_AHEAD, Household
-from tests.support.household.playing import BROKE_OFF, Outcome, take_steps
+from tests.support.household.playing import Outcome, take_steps
+from tests.support.household.severity import BROKE_OFF
 from tests.support.household.stories import parse
 from tests.support.one_process import daemons, files
 from tests.support.one_process.scheduler import scheduler
