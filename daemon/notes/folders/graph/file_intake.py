@@ -50,7 +50,7 @@ from daemon.notes.folders.graph.file_contents import ReadNote
 from daemon.notes.folders.graph.folder_source import FolderSource
 from daemon.notes.folders.graph.node_modes import NEW_FILE, NodeModes
 from daemon.notes.folders.graph.remarks import Remarks
-from daemon.notes.folders.graph.save_base import with_common_changes
+from daemon.notes.folders.graph.save_base import base_for_changed_note
 from daemon.notes.folders.graph.stale_saves import SaveOrigin, StaleSaves
 from daemon.notes.folders.graph.unseen_conflicts import UnseenConflicts
 from daemon.notes.folders.in_owner import InOwner
@@ -291,10 +291,12 @@ class FileIntake:
 
     def _origin_of(self, replica: Replica, read: ReadNote, held: bytes) -> SaveOrigin:
         """Return the merge base of a saved file; its last synced content is `held`."""
-        save = self.stale_saves.origin_of(replica, read, held)
-        if save.base == held or self._is_as_agreed(replica, read.agreed):
+        save, agreed = self.stale_saves.origin_of(replica, read, held), read.agreed
+        if agreed is None or save.base == held or self._is_as_agreed(replica, agreed):
             return save
-        return replace(save, base=with_common_changes(save.base, held, read.content))
+        now = self._source.shown.content(replica, agreed.node) or held  # if deleted
+        base = base_for_changed_note(save.base, held, read.content, now)
+        return replace(save, base=base)
 
     def _listing(
         self, key: NodeKey, records: Sequence[Metadata]

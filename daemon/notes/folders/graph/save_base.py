@@ -21,7 +21,7 @@ Rules of this file:
 """
 
 import re
-from bisect import bisect_left
+from bisect import bisect_left, bisect_right
 from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence, Set
 from typing import Final
@@ -145,15 +145,26 @@ def without_deletions(base: bytes, held: bytes, saved: bytes) -> bytes:
     return common_lines(base, b"\n".join((saved, *replaced)))
 
 
-def with_common_changes(base: bytes, held: bytes, saved: bytes) -> bytes:
-    """Return the base of a stale save with the changes that both the save and the
-    file's previous content `held` have. The editor may have loaded these, so they must
-    not override a later change.
+def base_for_changed_note(base: bytes, held: bytes, saved: bytes, now: bytes) -> bytes:
+    """Return the base of a stale save whose note has gone on from the file's previous
+    content `held` to `now`. It gains two kinds of the changes from `base` to `held`.
+
+    - Those that the save has too. The editor may have loaded them, so they must not
+      override a later change.
+    - Those that `now` has taken back. Otherwise that act would look like no change, and
+      the save would override it.
     """
     old = _text(base)
-    arrived = {*difference(old, _text(held))}
-    common = [each for each in difference(old, _text(saved)) if each in arrived]
-    return applied(old, common).encode() if common else base
+    own, later = {*difference(old, _text(saved))}, difference(old, _text(now))
+    starts = [each.start for each in later]
+
+    def is_taken_back(change: TextChange) -> bool:
+        before = bisect_right(starts, change.end)
+        return before == 0 or later[before - 1].end < change.start
+
+    arrived = difference(old, _text(held))
+    gained = [each for each in arrived if each in own or is_taken_back(each)]
+    return applied(old, gained).encode() if gained else base
 
 
 class _Versions(msgspec.Struct, frozen=True):

@@ -689,6 +689,23 @@ def test_a_stale_save_does_not_override_a_change_that_is_not_yet_in_its_file(two
     assert phone.read() == {"tea.md": first}
 
 
+def test_a_save_does_not_override_a_former_value_that_was_typed_meanwhile(two):
+    """The save's base is guessed, and has the very value that the phone has typed."""
+    laptop, phone = two
+    note = "Shake well.\nGive {} ml.\nRest.\n".format
+    arrive(two, note("2.0"), note("2.5"))
+    phone.write("tea.md", note("2.0"))
+    phone.settle()
+
+    give(phone.device, laptop.device)
+    laptop.write("tea.md", note("6.0"))
+    exchange(*two)
+
+    assert phone.read() == laptop.read()
+    assert {"Give 2.0 ml.", "Give 6.0 ml."} <= {*phone.read()["tea.md"].splitlines()}
+    assert phone.conflicts()
+
+
 def test_a_stale_save_that_equals_its_base_is_listed(two):
     """The former value may have been typed, while the phone typed a third one."""
     laptop, phone = two
