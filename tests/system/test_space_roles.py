@@ -65,6 +65,7 @@ QUESTIONS = {
 OF_THE_ROSTER = {
     "PATCH /v1/devices/{id}",
     "DELETE /v1/devices/{id}",
+    "POST /v1/devices/{id}/removal",
     "PUT /v1/enrolment",
     "POST /v1/relays",
     "DELETE /v1/relays/{id}",

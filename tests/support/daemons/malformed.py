@@ -14,6 +14,7 @@ from urllib.parse import quote, urlencode
 import msgspec
 
 from crdt.ids import MAX_BODY_BYTES
+from crdt.keys.phrase import ENTROPY_BYTES, new_phrase
 from daemon.api.routing import Route
 from transport.pairing.invitation_text import PastedInvitation, format_invitation
 
@@ -580,7 +581,7 @@ EXAMPLES: Final = {
     ),
     "DELETE /v1/devices/{id}": Example(ABSENT_DEVICE, refusal=404),
     "POST /v1/devices/{id}/removal": Example(
-        ABSENT_DEVICE, document={"words": "none"}, refusal=422
+        ABSENT_DEVICE, document={"words": new_phrase(bytes(ENTROPY_BYTES))}, refusal=404
     ),
     "GET /v1/devices/{id}/missing": Example(ABSENT_DEVICE, refusal=404),
     "PUT /v1/enrolment": Example(document={"words": "none"}, refusal=422),
@@ -895,7 +896,7 @@ def _broken_name(route: Route, request: Request) -> Iterator[Malformed]:
         yield Malformed(f"name {raw}", replace(request, path=path), 400)
     # A circle can be named by its name, and any text may be one.
     is_free = re.search("circles|conflicts|sessions|programs|spaces", route.path)
-    if route.path.endswith(("{id}", "{id}/missing")) and not is_free:
+    if re.search("{id}(/missing|/removal)?$", route.path) and not is_free:
         for name in ("short", "!" * 24, "k" * 5000):
             spoilt = replace(request, path=_path(route, name))
             yield Malformed(f"id {name:.9}", spoilt, 422, "id")
