@@ -574,6 +574,8 @@ class Replica:
 
     def _note_role(self) -> None:
         own = self.roster.member(self.identity.device)
+        self.is_outside = self.is_shared and (own is None or own.is_removed)
+        """Whether a shared space has removed this device, or is yet to add it."""
         self._writer.refusal = write_refusal(own, is_shared=self.is_shared)
 
     def _follow_up(self, now_ms: int) -> None:

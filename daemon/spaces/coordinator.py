@@ -243,6 +243,7 @@ class SpaceCoordinator(MeshListener):
         person, space = self.person, self.person.opened(space_id)
         if space is not None:
             await take_welcome(person, space)
+            space.notes_folders.follow_membership()
         if space is not None and (made := successor_of(space)):
             await install_device(person.spaces, made, space.wall_ms())
         elif space is not None and is_admitted(space):

@@ -11,6 +11,8 @@ Rules of this file:
 2. If many files are gone at once, nothing is done until the user has confirmed it.
 3. After a fault, everything is compared again from the stored baseline, as after a
    crash.
+4. While this device is outside its shared space, the files that it has synced are left
+   alone. What the person does to them meanwhile syncs afterwards, as after a pause.
 """
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence, Set
@@ -59,6 +61,7 @@ from daemon.notes.folders.reconcile.actions import (
     MoveFile,
     RemoveFile,
     RemoveNode,
+    WriteFile,
 )
 from daemon.notes.folders.reconcile.guard import (
     DeletionGuard,
@@ -99,6 +102,8 @@ class CycleDeps(msgspec.Struct, frozen=True):
     others: OtherSpaces | None = None
     rename_source: Callable[[str], object] = bool
     """Ends this cycle, and starts one for the same folder with another source."""
+    is_outside: Callable[[], bool] = bool
+    """Whether the shared space has removed this device, or is yet to add it."""
 
 
 class FolderCycle:
@@ -132,6 +137,7 @@ class FolderCycle:
             disk, baseline, self._renames, deps.others, deps.awake_ms
         )
         self._is_begun = self._must_walk = self._are_folders_due = False
+        self.is_outside = deps.is_outside()
         self._retried_ms = 0
         self._touched: set[NodeKey] = set()
         """Nodes that may have changed, and must be reloaded."""
@@ -263,6 +269,8 @@ class FolderCycle:
         """
         if self._awaits_namesakes():
             return _OTHER_SPACES_MS
+        if self.is_outside != self._deps.is_outside():
+            self.is_outside, self._is_begun = not self.is_outside, False
         is_complete = False
         try:
             self._graph.store_inode(self._disk.check())
@@ -432,9 +440,13 @@ class FolderCycle:
             self._postpone(files, keys)
             return False
 
-        if self._take_late_saves(files, keys):
+        if not self.is_outside and self._take_late_saves(files, keys):
             return True
         known = self._known(files, keys)
+        self.is_outside |= self._deps.is_outside()  # that may be why it is read-only
+        if self.is_outside:
+            self._write_new(known, files, keys)
+            return True
         if pairing := plan_identities(known, files, keys):
             self._postpone(files, keys)
             self._queue(
@@ -465,6 +477,16 @@ class FolderCycle:
 
         self._apply(actions, files, keys, is_read_only=known.is_read_only)
         return decision is GuardDecision.ALLOW or bool(actions)
+
+    def _write_new(self, known: Known, files: Scanned, keys: set[NodeKey]) -> None:
+        """Write only the nodes that have had no file here, as in a new folder."""
+        writes = [
+            each
+            for each in plan(known, files, keys)
+            if isinstance(each, WriteFile) and each.node not in self._baseline.entries
+        ]
+        written = {each.node for each in writes}
+        self._queue(self._applier.apply(writes, {}, written, is_read_only=True))
 
     def _awaits_other_spaces(self) -> bool:
         """Whether a missing file may be in the folder of a space that is not open."""
@@ -516,7 +538,7 @@ class FolderCycle:
         # are vanishing.
         is_calm = not self._files.vanishing()
         is_needed = is_calm or self._folders.are_affected(actions)
-        if is_needed and not self._disk.ignore.is_outdated():
+        if is_needed and not (self.is_outside or self._disk.ignore.is_outdated()):
             is_read_only = self._deps.is_read_only()
             self._folders.sync(actions, is_read_only=is_read_only, may_unlist=is_calm)
             self._are_folders_due = bool(actions) or not is_calm

@@ -108,6 +108,7 @@ def kept_folder(
     others: OtherSpaces | None = None,
     ignored: tuple[IgnoreRecord, OtherRecords],
     rename_source: Callable[[str], object] = bool,
+    is_outside: Callable[[], bool] = bool,
 ) -> KeptFolder:
     """Start syncing a folder; `number` is its number in the store.
 
@@ -126,7 +127,13 @@ def kept_folder(
     disk.ignored.record, disk.ignored.others = ignored
     disk.ignored.is_unsaved = disk.ignored.record != IgnoreRecord()
     deps = CycleDeps(
-        files, jobs.put, clocks.awake_ms, is_read_only, others, rename_source
+        files,
+        jobs.put,
+        clocks.awake_ms,
+        is_read_only,
+        others,
+        rename_source,
+        is_outside,
     )
     cycle = FolderCycle(disk, graph, deps)
     return KeptFolder(Path(folder.path), cycle, progress, jobs, disk.editor)

@@ -143,6 +143,12 @@ class NotesFolders(RunningPart):
             if keys and each.kept is not None:
                 each.kept.runner.nodes_changed(keys)
 
+    def follow_membership(self) -> None:
+        """Wake the folders if the space has added or removed this device."""
+        for _, kept in self.running():
+            if kept is not None and kept.cycle.is_outside != self._is_outside():
+                kept.runner.files_changed(None)
+
     def reports(self) -> list[NotesFolderReport]:
         return [report_of(each.folder, each.kept) for each in self._used.values()]
 
@@ -651,6 +657,7 @@ class NotesFolders(RunningPart):
             rename_source=lambda name: asyncio.run_coroutine_threadsafe(
                 self._restart(used, source=name), self._loop
             ),
+            is_outside=self._is_outside,
         )
 
     def _ignore_record(self, folder: NotesFolder) -> IgnoreRecord:
@@ -666,6 +673,9 @@ class NotesFolders(RunningPart):
 
     def _is_read_only(self) -> bool:
         return self._owner.replica.is_read_only
+
+    def _is_outside(self) -> bool:
+        return self._owner.replica.is_outside
 
     async def _end(self, used: _Used) -> None:
         kept, used.kept, used.scan = used.kept, None, None

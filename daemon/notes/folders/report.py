@@ -111,6 +111,13 @@ _SILENT: Final = (
     ),
     Message("notes_folder.silent.fix", "Try again when that is over."),
 )
+_OUTSIDE: Final = (
+    Message(
+        "notes_folder.outside",
+        "this device is not in the space, so your changes wait in the folder",
+    ),
+    Message("notes_folder.outside.fix", "They sync once it is in the space again."),
+)
 _HAS_ERASED: Final = (
     Message(
         "notes_folder.erased",
@@ -184,6 +191,11 @@ class NotesFolderReport(msgspec.Struct, frozen=True):
     """Former paths at which notes were just saved, with their present paths."""
 
     @property
+    def is_outside(self) -> bool:
+        """Whether it waits until its shared space has added this device."""
+        return self.cause == _OUTSIDE[0]
+
+    @property
     def has_question(self) -> bool:
         return bool(self.gone or self.erased) or self.cause == _HAS_WITHHELD[0]
 
@@ -197,7 +209,7 @@ def scan_report(
 ) -> ScanReport:
     """Return the progress of a folder's scan; `is_silent` means that it has stalled."""
     path = folder.path
-    if kept is None or scan is None or scan.has_failed:
+    if kept is None or scan is None or scan.has_failed or kept.cycle.is_outside:
         return ScanReport(path, is_read=False, trouble=_trouble(folder, kept))
     if not scan.is_over:
         trouble = (
@@ -299,6 +311,8 @@ def _trouble(
                 "It is tried again. See 'fractality status' and the log.",
             ),
         )
+    if kept.cycle.is_outside:
+        return _OUTSIDE
     if question := _question(kept.runner.gone, _erased(kept)):
         return question
     if WITHHELD in kept.runner.left_out.values():
