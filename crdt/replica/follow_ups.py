@@ -19,14 +19,17 @@ from crdt.replica.commands.bringing_back import (
 )
 from crdt.replica.commands.crossed_renames import has_crossed, join_crossed
 from crdt.replica.commands.plain_runs import carry_out_all
+from crdt.replica.commands.renamed_folders import must_erase_again
 from crdt.replica.commands.tree_repair import repair_trees
+from crdt.replica.erasing.erasures import Erasures
 from crdt.replica.graph_writer import GraphWriter
 from crdt.replica.inbox import Inbox
 from crdt.replica.merging_versions import merge_versions
 from crdt.replica.staging.joined_texts import separations
 from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.devices import OWN_DEVICE
-from crdt.store.erasures import read_lost
+from crdt.store.erasures import ErasureKind, read_lost
+from crdt.store.settings import read_unchecked_keys
 from crdt.store.sqlite_errors import store_errors
 from crdt.store.text_versions import unmerged_nodes
 from crdt.store.unchecked_trees import forget_unchecked, read_unchecked
@@ -41,6 +44,7 @@ class FollowUps(msgspec.Struct, frozen=True):
     writer: GraphWriter
     inbox: Inbox
     installer: CheckpointInstaller
+    erasures: Erasures
 
     def write(self, now_ms: int, *, may_write: bool) -> None:
         """Commit all due merges and repairs, as far as this device `may_write`."""
@@ -103,11 +107,19 @@ class FollowUps(msgspec.Struct, frozen=True):
                             revive_edited(batch, number)
             is_writable = self.writer.refusal is None
             if is_writable and has_crossed(self.writer.connection, self.writer.index):
+                self._erase_again(now_ms)
                 with self.writer.batch(OWN_DEVICE, now_ms) as batch:
                     batch.past.begin(b"joined %d" % now_ms)
                     join_crossed(batch)
             if may_write:
                 self._repair_trees(now_ms)
+
+    def _erase_again(self, now_ms: int) -> None:
+        with self.writer.batch(OWN_DEVICE, now_ms) as batch:
+            queued = read_unchecked_keys(batch.connection)
+            keys = [each for each in queued if must_erase_again(batch, each)]
+        if keys:
+            self.erasures.erase(keys, ErasureKind.NODE, now_ms)
 
     def _repair_trees(self, now_ms: int) -> None:
         while keys := read_unchecked(self.writer.connection, _CHECKED_AT_ONCE):

@@ -111,7 +111,6 @@ class Replica:
             self._histories = Histories(
                 self._connection, identity, self._writer, self._chains
             )
-        self._follow_ups = FollowUps(self._writer, self._inbox, self._installer)
         self._note_role()
         self.maintenance = Maintenance(
             database, self._writer, randomness, keeps_authors=is_shared
@@ -125,6 +124,9 @@ class Replica:
             self._chains,
             vector=lambda: self.vector,
             is_installing=lambda: self._installer.present is not None,
+        )
+        self._follow_ups = FollowUps(
+            self._writer, self._inbox, self._installer, self.erasures
         )
         # A device with a new key may have envelopes beyond its former identity's cut.
         enrolled = self._membership.with_own_enrolment()

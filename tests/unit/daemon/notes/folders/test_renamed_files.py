@@ -4,9 +4,13 @@ import pytest
 
 from crdt.graph.commands import RestoreNode
 from crdt.ids import NodeKey
+from crdt.read_model.origins import item_key
+from crdt.replica.erasing.erasures import ScrubState
+from crdt.store.erasures import ErasureKind
 from daemon.notes.folders.settled_files import SETTLED_MS
 from tests.support.replicas.exchanging import give
 from tests.support.replicas.mirrored import Mirrored, exchange
+from tests.support.replicas.remains import in_device
 
 
 def rename(one: Mirrored, path: str, to: str) -> None:
@@ -309,6 +313,57 @@ def test_renaming_a_folder_brings_no_deleted_file_back(barn, name, is_read_first
 
     left = {"Stable/Hay.md", "Stable/Ticks.md", "Stable/ticks.png"} - {f"Stable/{name}"}
     assert laptop.read().keys() == left == phone.read().keys()
+
+
+def erase(one: Mirrored, item: str) -> None:
+    """Erase a file's node, and scrub the store."""
+    key = one.replica.read_store(lambda store: item_key(store, "notes", item))
+    one.replica.erasures.erase([key], ErasureKind.NODE, one.device.now_ms)
+    scrub(one)
+
+
+def scrub(one: Mirrored) -> None:
+    while one.replica.erasures.step(one.device.now_ms) is ScrubState.WORKING:
+        pass
+
+
+@pytest.mark.parametrize("name", ["Ticks.md", "ticks.png"])
+def test_renaming_a_folder_brings_no_erased_file_back(barn, name):
+    """The other device scrubs it too, without a question."""
+    laptop, phone = barn
+    laptop.write(
+        "Barn/Ticks.md", "---\ntype: xylophone\n---\nIn [[Hay]]: ![[ticks.png]]\n"
+    )
+    exchange(*barn)
+    for old, new in (("Barn", "Shed"), ("Shed", "Stable")):
+        rename(phone, old, new)
+        phone.settle()
+    erase(laptop, f"Barn/{name}")
+    exchange(*barn)
+
+    left = {"Stable/Hay.md", "Stable/Ticks.md", "Stable/ticks.png"} - {f"Stable/{name}"}
+    assert laptop.read().keys() == left == phone.read().keys()
+    (pending,) = phone.replica.erasures.pending(phone.device.now_ms)
+    assert pending.waits_for is None
+    scrub(laptop)
+    assert name != "Ticks.md" or not in_device(laptop.device, "xylophone")
+
+
+@pytest.mark.parametrize(
+    ("front", "line"), [("", "More.\n"), ("---\n# More.\n---\n", "")]
+)
+def test_an_edit_in_a_renamed_folder_outlives_an_erasure(barn, front, line):
+    """Only what was edited returns."""
+    laptop, phone = barn
+    phone.write("Barn/Ticks.md", f"{front}About Ticks.md\n{line}")
+    phone.settle()
+    rename(phone, "Barn", "Stable")
+    phone.settle()
+    erase(laptop, "Barn/Ticks.md")
+    exchange(*barn)
+
+    assert laptop.read() == phone.read()
+    assert laptop.read()["Stable/Ticks.md"] == front + line
 
 
 @pytest.mark.parametrize("act", ["edit", "move", "rename", "restore"])
