@@ -113,7 +113,8 @@ class GraphChanges:
                 then.settled.append(each.path)
             then.nodes.add(each.node)
         if followed := [entries[each.node] for each in actions if each.item]:
-            self._graph.rename(followed, {e.node for e in actions if e.with_folder})
+            with_folder = {each.node for each in actions if each.with_folder}
+            self._graph.rename(followed, self._nodes, with_folder)
 
     def pair(
         self, given: Sequence[GiveItem], renamed: Sequence[NodeRenamed], then: Followup

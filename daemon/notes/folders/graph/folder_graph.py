@@ -33,6 +33,7 @@ from crdt.graph.origin import (
     file_time,
     is_erased,
     is_mixture,
+    item_in,
     moved_to,
 )
 from crdt.graph.records import Metadata
@@ -86,6 +87,7 @@ from daemon.notes.folders.in_owner import InOwner, in_groups
 from daemon.notes.folders.note_paths import is_synced, item_at
 from daemon.notes.folders.notes_disk import NotesDisk
 from daemon.notes.folders.reconcile.actions import GiveItem
+from daemon.notes.folders.reconcile.renames import item_after_move
 from daemon.notes.folders.reconcile.states import Absence, NodeNow
 from daemon.notes.folders.reconcile.versions import supersedes, version_in
 from daemon.notes.links.linker import GetLinker
@@ -526,15 +528,29 @@ class FolderGraph:
         return self._in_owner(restore) if keys else []
 
     def rename(
-        self, notes: Sequence[BaselineEntry], with_folder: Collection[NodeKey] = ()
+        self,
+        notes: Sequence[BaselineEntry],
+        planned: Mapping[NodeKey, NodeNow],
+        with_folder: Collection[NodeKey],
     ) -> None:
         """Give nodes the items of these entries, and update the links to them.
 
-        The files of the nodes `with_folder` have only followed a folder around them.
+        `planned` are the nodes as the plan saw them. The files of the nodes
+        `with_folder` have only followed a folder around them.
         """
-        items = {each.node: each.item for each in notes}
+
+        def item_of(replica: Replica, entry: BaselineEntry) -> str | None:
+            """Allow for a rename that has arrived since the plan."""
+            key, former = entry.node, planned[entry.node].item
+            node = visible_node(replica, key)
+            is_renamed = node and item_in(node.metadata) not in (former, None)
+            if not (is_renamed and (now := self._now(replica, key))):
+                return entry.item
+            follows = key in with_folder
+            return item_after_move(now, former, entry.item, with_folder=follows)
 
         def rename(replica: Replica) -> None:
+            items = {e.node: item for e in notes if (item := item_of(replica, e))}
             commands = [*self._names(replica).renaming(items, with_folder)]
             with self._source.linker(replica).moving(items):
                 self._source.write(replica, notes, commands=commands)

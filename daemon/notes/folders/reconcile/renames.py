@@ -24,6 +24,7 @@ from daemon.notes.folders.reconcile.states import (
     FileNow,
     FolderNodes,
     Known,
+    NodeNow,
     Scanned,
 )
 
@@ -31,11 +32,7 @@ _COMPARED: Final = 100
 
 
 def file_moved(known: Known, key: NodeKey, path: str, files: Scanned) -> FileMoved:
-    """Return the action for a moved file.
-
-    A concurrent change of its node's path wins, unless one side changed the folder and
-    the other the name, or the node has only followed its folder.
-    """
+    """Return the action for a moved file."""
     node, entry = known.nodes.visible.get(key), known.baseline.entries[key]
     if node is None:
         return FileMoved(key, path, None)
@@ -46,11 +43,22 @@ def file_moved(known: Known, key: NodeKey, path: str, files: Scanned) -> FileMov
     item, with_folder = item_at(path), bool(is_left) and not known.has(folder)
     if with_folder:  # the file may not have got the name of its item yet
         item = joined_path(item_at(entry.path), item, entry.item) or item
-    if node.item == entry.item:
-        return FileMoved(key, path, item, with_folder)
-    is_stronger = not with_folder and item_tag(entry.item) in node.folder_renames
-    joined = joined_path(entry.item, item, node.item)
-    return FileMoved(key, path, joined or (item if is_stronger else None), with_folder)
+    new = item_after_move(node, entry.item, item, with_folder=with_folder)
+    return FileMoved(key, path, new, with_folder)
+
+
+def item_after_move(
+    node: NodeNow, former: str, item: str, *, with_folder: bool
+) -> str | None:
+    """Return the new item of a node whose file went from `former` to `item`, if any.
+
+    A concurrent change of the node's path wins, unless one side changed the folder and
+    the other the name, or the node has only followed its folder.
+    """
+    if node.item == former:
+        return item
+    is_stronger = not with_folder and item_tag(former) in node.folder_renames
+    return joined_path(former, item, node.item) or (item if is_stronger else None)
 
 
 def renamed_nodes(known: Known, touched: Iterable[NodeKey]) -> Iterator[NodeRenamed]:

@@ -7,6 +7,7 @@ from crdt.ids import NodeKey
 from crdt.read_model.origins import item_key
 from crdt.replica.erasing.erasures import ScrubState
 from crdt.store.erasures import ErasureKind
+from daemon.notes.folders.graph.folder_graph import FolderGraph
 from daemon.notes.folders.settled_files import SETTLED_MS
 from tests.support.replicas.exchanging import give
 from tests.support.replicas.mirrored import Mirrored, exchange
@@ -387,6 +388,29 @@ def test_any_other_act_beside_the_folders_rename_keeps_the_note(barn, act):
 
     assert laptop.read() == phone.read()
     assert "About Ticks.md" in str(laptop.read())
+
+
+@pytest.mark.parametrize("order", [1, -1])
+def test_a_rename_that_arrives_after_the_plan_is_not_overwritten(
+    barn, order, monkeypatch
+):
+    """It may be the folder's rename, or the note's."""
+    acts = (("Barn", "Stable"), ("Barn/Ticks.md", "Barn/Mites.md"))[::order]
+    one, other = barn
+    rename(other, *acts[0])
+    other.settle()
+    rename(one, *acts[1])
+    rename_nodes = FolderGraph.rename
+
+    def after_arrival(*arguments):
+        give(other.device, one.device)
+        rename_nodes(*arguments)
+
+    monkeypatch.setattr(FolderGraph, "rename", after_arrival)
+    exchange(*barn)
+
+    paths = {"Stable/Hay.md", "Stable/Mites.md", "Stable/ticks.png"}
+    assert one.read().keys() == paths == other.read().keys()
 
 
 @pytest.mark.parametrize("is_read_first", [False, True])
