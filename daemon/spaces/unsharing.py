@@ -118,6 +118,10 @@ async def _make_personal(
                 await space.notes_folders.relocate(folder.path, str(path), rename)
                 return False
             await _release(person, record, space, folder, vault)
+        elif space and folder.is_restored and folder.source == record.source:
+            # Its vault has been moved since the backup.
+            if not await asyncio.to_thread(os.path.isdir, folder.path):
+                await space.notes_folders.remove(folder.path)
     local = person.state.of(record.space)
     local.paths.pop(record.source, None)
     local.placed.discard(record.source)
