@@ -6,7 +6,7 @@ from typing import Final
 from crdt.ids import DeviceId
 from crdt.roster.member_requests import MemberRequest, RequestKind
 from crdt.roster.rules import is_removal_consent
-from daemon.spaces.open_space import RunningSpace, ask_admins, is_admin
+from daemon.spaces.open_space import RunningSpace, ask_admins, has_caught_up, is_admin
 from daemon.spaces.person import PersonSpaces
 from daemon.spaces.records import device_field
 from daemon.spaces.roles import remove_present
@@ -32,14 +32,16 @@ async def remove_revoked(person: PersonSpaces, space: RunningSpace) -> None:
     """Remove revoked devices. Only an admin can remove the devices that they added, so
     any other member asks for that.
     """
+    is_informed = bool(_remaining(person, space)) and _knows_own_devices(person)
     if is_admin(space):  # no limit on requests can hold this up
         remaining = _remaining(person, space)
-        await remove_present(space, set[DeviceId]().union(*remaining.values()))
+        added = remaining.values() if is_informed else ()
+        await remove_present(space, {each for _, each in remaining}.union(*added))
     if remaining := _remaining(person, space):
         kept = sorted(_kept(person, space) - {space.identity.device})
         requests = [MemberRequest(RequestKind.KEEP, each) for each in kept]
         requests += (MemberRequest(RequestKind.REVOKE, each) for _, each in remaining)
-        await ask_admins(space, requests)
+        await ask_admins(space, requests if is_informed else ())
         consents = _removal_consents(person, space)
         await remove_present(space, consents.keys(), consents)
     # Devices that are not in the space learn by this that nothing is pending.
@@ -72,6 +74,19 @@ def invited_by(
         known = _kept(person, space)
     members = (view.holding.roster.members[e] for e in view.other_devices - known)
     return sorted(view.name(each) for each in members if each.inviter in own)
+
+
+def _knows_own_devices(person: PersonSpaces) -> bool:
+    """Whether the records of the person's devices have arrived; reloads them.
+
+    A new or restored device gets the roster first. It would take an own device that a
+    revoked one has added to a space for a thief's.
+    """
+    view = person.personal.mesh.view
+    has_heard_all = all(map(view.holding.vector.get, view.other_devices))
+    is_known = has_heard_all or has_caught_up(person.personal)
+    person.read()
+    return is_known
 
 
 def _removal_consents(
