@@ -185,6 +185,7 @@ class Mirrored:
             lambda: self.replica.is_read_only,
             self.others,
             self._rename_source,
+            lambda: self.replica.is_outside,
         )
         self.cycle = FolderCycle(disk, graph, deps)
 

@@ -1,13 +1,17 @@
 """A reader's folder shows the space; what is changed in it is kept and reported."""
 
 from contextlib import contextmanager
+from functools import partial
 
 import pytest
 
 from crdt.graph.commands import PatchNode, PutBody, PutNode
+from crdt.roster.authoring import remove
 from crdt.roster.roster import Role
+from crdt.vectors import EMPTY_CHAIN
 from daemon.notes.folders.disk.errors import READ_ONLY
-from tests.support.replicas.members import members
+from tests.support.replicas.exchanging import give
+from tests.support.replicas.members import members, tell_roster
 from tests.support.replicas.mirrored import Bytes, Mirrored, exchange
 
 FILES = {"Plan.md": "See [[Shop]] and [[Later]] #soon\n", "Shop.md": "Rye\n"}
@@ -95,6 +99,26 @@ def test_what_is_deleted_or_renamed_comes_back(filled):
     exchange(writer, reader)
     assert reader.read() == FILES | PICTURE | {"Mine.md": "Rye\n", "mine.png": "a cat"}
     assert left_out(reader) == dict.fromkeys(["Mine.md", "mine.png"], READ_ONLY)
+
+
+def test_a_removed_device_leaves_its_files_alone(filled):
+    """It still writes a note that has had no file, as in a new folder."""
+    writer, removed = filled
+    writer.write("New.md", "Just arrived\n")
+    writer.settle()
+    give(writer.device, removed.device)
+    device, secret = removed.device.identity.device, bytes(32)
+    removal = partial(remove, device=device, cut=EMPTY_CHAIN, new_epoch_secret=secret)
+    writer.replica.make_statement(removal, writer.device.now_ms)
+    tell_roster(writer.device, removed.device)
+
+    (removed.folder / "Plan.md").unlink()
+    (removed.folder / "Shop.md").rename(removed.folder / "Mine.md")
+    removed.write("cat.png", "a dog")
+    removed.settle()
+
+    mine = {"Mine.md": "Rye\n", "cat.png": "a dog"}
+    assert removed.read() == mine | {"New.md": "Just arrived\n"}
 
 
 @pytest.mark.posix("file modes")
