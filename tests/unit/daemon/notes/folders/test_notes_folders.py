@@ -12,7 +12,8 @@ from daemon.notes.folders.notes_folders import NotesFolders, _Used
 
 
 def cycle(step, waiting=dict):
-    return Mock(gone=None, left_out={}, step=step, unread=list, waiting=waiting)
+    state = {"gone": None, "left_out": {}, "is_outside": False}
+    return Mock(step=step, unread=list, waiting=waiting, **state)
 
 
 def folders_with(root: Path, kept: KeptFolder) -> NotesFolders:
