@@ -118,10 +118,8 @@ async def _make_personal(
                 await space.notes_folders.relocate(folder.path, str(path), rename)
                 return False
             await _release(person, record, space, folder, vault)
-        elif space and folder.is_restored and folder.source == record.source:
-            # Its vault has been moved since the backup.
-            if not await asyncio.to_thread(os.path.isdir, folder.path):
-                await space.notes_folders.remove(folder.path)
+        elif space and folder.source == record.source and await _has_moved(folder):
+            await space.notes_folders.remove(folder.path)
     local = person.state.of(record.space)
     local.paths.pop(record.source, None)
     local.placed.discard(record.source)
@@ -132,6 +130,12 @@ async def _make_personal(
     if not is_shared and _folder_at(person, path)[0] is None:
         await asyncio.to_thread(remove_marker, path, record.space)
     return True
+
+
+async def _has_moved(folder: NotesFolderReport) -> bool:
+    """Whether a restored folder has left its path with its vault since the backup."""
+    is_there = await asyncio.to_thread(os.path.isdir, folder.path)
+    return folder.is_restored and not is_there
 
 
 async def _comes_to_rest(space: RunningSpace, folder: NotesFolderReport) -> bool:

@@ -15,6 +15,7 @@ from collections.abc import (
 )
 from functools import partial
 from itertools import filterfalse
+from types import MappingProxyType
 from typing import Final, TypeVar
 
 from msgspec.structs import replace
@@ -530,19 +531,20 @@ class FolderGraph:
     def rename(
         self,
         notes: Sequence[BaselineEntry],
-        planned: Mapping[NodeKey, NodeNow],
-        with_folder: Collection[NodeKey],
+        planned: Mapping[NodeKey, NodeNow] = MappingProxyType({}),
+        with_folder: Collection[NodeKey] = (),
     ) -> None:
         """Give nodes the items of these entries, and update the links to them.
 
-        `planned` are the nodes as the plan saw them. The files of the nodes
+        `planned` are the nodes as a plan saw them. The files of the nodes
         `with_folder` have only followed a folder around them.
         """
 
         def item_of(replica: Replica, entry: BaselineEntry) -> str | None:
             """Allow for a rename that has arrived since the plan."""
-            key, former = entry.node, planned[entry.node].item
-            node = visible_node(replica, key)
+            if (key := entry.node) not in planned:
+                return entry.item
+            node, former = visible_node(replica, key), planned[key].item
             is_renamed = node and item_in(node.metadata) not in (former, None)
             if not (is_renamed and (now := self._now(replica, key))):
                 return entry.item
