@@ -45,7 +45,7 @@ from crdt.keys.identity import Identity
 from crdt.keys.space_keys import SpaceKeys
 from crdt.merging.results import MergedText
 from crdt.read_model.past.node_past import UNDO_REQUEST, changes_of
-from crdt.replica.commands.conflict_recording import record_conflicts
+from crdt.replica.commands.conflict_recording import keep_conflicts, record_conflicts
 from crdt.replica.commands.nodes import made_node
 from crdt.replica.commands.other_versions import write_other_version
 from crdt.replica.commands.text_merging import (
@@ -456,12 +456,15 @@ def _carry_body(
             merged = checked_merge(versions.before, versions.written, versions.present)
     except InvalidError:  # they are too long together
         merged = MergedText(held.text(), versions.written)
+    before, present = batch.node(number), held.text()
     batch.write_text(number, key, lambda _: merged.text)
     if merged.other is not None:
         there = batch.node(number) or made_node(PutNode(key, key), batch.now_ms)
         write_other_version(batch, number, there, merged.other)
     batch.fold_again(number)
     record_conflicts(batch, number, merged._replace(other=None))
+    if before is not None:  # the former device had not seen these
+        keep_conflicts(batch, number, before, present)
 
 
 def _count_known(
