@@ -351,20 +351,6 @@ class AdoptConflicts(Command, frozen=True, tag="adopt_conflicts", kw_only=True):
     """If the node is a conflict copy: the properties for which it was made, if any."""
 
 
-class CompareSave(Command, frozen=True, tag="compare_save", kw_only=True):
-    """List as conflicts the changes of a note that a later save of its file lacks.
-
-    Repeating it changes nothing. This command never comes from JSON.
-    """
-
-    key: str
-    front: str
-    text: str
-    since_ms: int
-    """The file is known to have the changes until this time."""
-    saved_ms: int
-
-
 class SetOrigin(Command, frozen=True, tag="set_origin", kw_only=True):
     """Record the source and item that a node comes from.
 
@@ -576,7 +562,6 @@ PlainCommand: TypeAlias = (
     | RestoreVersion
     | ResolveConflict
     | AdoptConflicts
-    | CompareSave
     | SetOrigin
     | SetProgramLinks
     | SetAside

@@ -102,13 +102,11 @@ def pause_outside(connection: Connection) -> None:
         shared = read_folders(connection)
         write_folders(connection, [replace(each, access="none") for each in shared])
         forget_removed(connection)  # those folders may have synced again since
-        last_ms = connection.execute("SELECT max(updated_ms) FROM node").get or 0
         for number, folder in read_notes_folders(connection).items():
-            # Its baseline stays, but counts only for files that prove to be the same.
+            # Its baseline stays, but only its ledger can say what still counts.
             paused = replace(folder, is_paused=True, is_joining=True, is_restored=True)
             if not folder.is_restored:
-                was_paused = folder.is_paused
-                paused = replace(paused, was_paused=was_paused, last_change_ms=last_ms)
+                paused = replace(paused, was_paused=folder.is_paused)
             write_notes_folder(connection, paused, number)
         if (schedule := read_schedule(connection)) is not None:
             write_schedule(connection, replace(schedule, is_paused=True))

@@ -26,15 +26,12 @@ from daemon.formats.folder_marker import is_marked_for, marked_around
 from daemon.notes.folders.crossing import VaultFiles
 from daemon.notes.folders.graph.old_copies import BasedFile
 from daemon.notes.folders.graph.reshared_files import (
-    deleted_bases,
-    deleted_notes,
     personal_ancestries,
     shared_bases,
     sources_of,
 )
 from daemon.notes.folders.in_owner import in_groups
-from daemon.notes.folders.note_paths import is_synced, item_at
-from daemon.notes.folders.notes_disk import disk_at
+from daemon.notes.folders.note_paths import item_at
 from daemon.notes.folders.other_spaces import check_apart
 from daemon.notes.imports.naming import free_name
 from daemon.spaces.open_space import RunningSpace, vault_around
@@ -142,29 +139,20 @@ async def share_folder(person: PersonSpaces, folder: Path, space: RunningSpace) 
         others=[each.notes_folders for each in others],
         shares_existing=True,
         bases=bases,
+        deletes_missing=bool(bases),  # else it may be another folder of the same name
     )
 
 
 async def _last_agreed(
     person: PersonSpaces, folder: Path, space: RunningSpace, source: str
 ) -> list[BasedFile]:
-    """Return the baseline that a folder had with a space when it was unshared."""
+    """Return the merge bases of the notes that were unshared from a space."""
     ancestries, bases = await _ancestries(person, folder, space), list[BasedFile]()
     for paths in in_groups([*ancestries]):
         some = {path: ancestries[path] for path in paths}
         bases += await space.owner.run(
             partial(shared_bases, source=source, ancestries=some)
         )
-    # Without any of its notes, it may be another folder of the same name.
-    requests = {each.unshared for each in ancestries.values()}
-    if requests and (vault := vault_around(person.personal, folder)):
-        find = partial(deleted_notes, source=vault.source, requests=requests)
-        files = await asyncio.to_thread(disk_at(folder).scan, is_synced)
-        items = {*map(item_at, files)}
-        for group in in_groups(await person.personal.owner.run(find)):
-            bases += await space.owner.run(
-                partial(deleted_bases, source=source, deleted=group, items=items)
-            )
     return bases
 
 

@@ -274,9 +274,7 @@ class VaultFolders:
             if each.source != record.source:
                 continue
             if renamed := await self._find_renamed(space, each):
-                # Not relocated, so `_may_take` admits no new file: it may have been
-                # ignored under a name of the folder that the backup does not know.
-                await asyncio.to_thread(keep_ignoring, Path(each.path), renamed)
+                await self._relocate(space, each, renamed, bool)
                 path = renamed
             else:
                 await self._follow_rename(space, each, path)

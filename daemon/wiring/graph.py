@@ -195,8 +195,15 @@ async def open_notes_folders(
     store: OpenStore, files: Attachments, links: Wikilinks
 ) -> NotesFolders:
     """Start to sync the notes folders."""
+    personal = store.personal.notes_folders if store.personal else None
+    in_threads = AttachmentsInThreads(files)
     folders = NotesFolders(
-        store.home, store.owner, store.clocks, AttachmentsInThreads(files), links.linker
+        store.home,
+        store.owner,
+        store.clocks,
+        in_threads,
+        links.linker,
+        personal=personal,
     )
     await store.parts.enter_async_context(folders)
     store.listeners.append(folders.committed)

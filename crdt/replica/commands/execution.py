@@ -19,7 +19,6 @@ from crdt.graph.branch_deletions import has_branch_entry
 from crdt.graph.commands import (
     AddNode,
     AdoptConflicts,
-    CompareSave,
     CreateBody,
     CreateNode,
     DeleteEdge,
@@ -88,7 +87,6 @@ from crdt.replica.commands.nodes import (
 from crdt.replica.commands.outcome import Outcome
 from crdt.replica.commands.preconditions import check_absent, check_expected
 from crdt.replica.commands.renames import merge_node, rename_node
-from crdt.replica.commands.save_comparison import compare_save
 from crdt.replica.commands.tree_edits import edit_tree, move_nodes
 from crdt.replica.commands.tree_repair import repair_trees
 from crdt.replica.commands.undo import bring_back, undo
@@ -161,8 +159,6 @@ def execute(batch: WriteBatch, command: PlainCommand) -> Outcome:
             return resolve_conflict(batch, command)
         case AdoptConflicts():
             return adopt_conflicts(batch, command)
-        case CompareSave():
-            return compare_save(batch, command)
         case ImportNode():
             return import_node(batch, command)
         case ImportEdge():

@@ -28,16 +28,15 @@ class NotesFolder(msgspec.Struct, frozen=True, array_like=True):
     source: str
     """The name of the source whose notes it holds."""
     mark: str
-    """A random name by which the temporary files of this device are known."""
+    """A random name of its ledger, and of this device's temporary files in it."""
     mount: str | None = None
     """Where the disk of the folder is mounted, if it can be taken away."""
-    inode: int = 0
-    """That of the folder itself when it last synced; 0 if that is not known."""
+    unused_1: int = 0
     has_new_thoughts: bool = False
     """Whether nodes without a source also get a file here."""
     is_paused: bool = False
     is_joining: bool = False
-    """Whether its files were never scanned, so that they may be an old copy."""
+    """Whether it is new or was away, so that its baseline has yet to be found."""
     is_restored: bool = False
     """Whether it came from a backup; it is paused then, and its baseline is old."""
     added_ms: int = 0
@@ -61,13 +60,14 @@ class NotesFolder(msgspec.Struct, frozen=True, array_like=True):
     is_removed: bool = False
     """Whether only its baseline is kept, in case the person adds it again."""
     backup_ms: int = 0
-    """If it is the very folder of a restored backup: the newest time of a file then."""
-    last_change_ms: int = 0
-    """Of a restored folder: the time of the last change of any node in the backup."""
+    """If texts were lost with a store: the newest time of a file in its backup."""
+    unused_2: int = 0
     restores_missing: bool = False
     """Whether it was just added again, so that its missing files are no deletions."""
     is_founding: bool = False
     """Whether it began a new source, and the files that it had are not all read yet."""
+    has_bases: bool = False
+    """Whether it joins with entries for its files, which outrank its ledger."""
 
 
 YOUNG: Final = -1

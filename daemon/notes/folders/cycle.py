@@ -88,6 +88,8 @@ _WORKER_MS: Final = 100
 """The interval at which the worker's results are collected and applied together."""
 _OTHER_SPACES_MS: Final = 100
 """The interval at which spaces that are opening or closing are checked."""
+_BEHIND_MS: Final = 200
+"""The interval at which a store that has to catch up with the ledger is checked."""
 
 
 class CycleDeps(msgspec.Struct, frozen=True):
@@ -138,6 +140,8 @@ class FolderCycle:
         )
         self._is_begun = self._must_walk = self._are_folders_due = False
         self.is_outside = deps.is_outside()
+        self.is_behind, self._may_wait = False, True
+        """Whether it waits for changes that its files have, and the store lacks."""
         self._retried_ms = 0
         self._touched: set[NodeKey] = set()
         """Nodes that may have changed, and must be reloaded."""
@@ -251,6 +255,10 @@ class FolderCycle:
             self.save()
         self._files.add(held)
 
+    def stop_waiting(self) -> None:
+        """Go on without the changes of other devices, if it waits for them."""
+        self._may_wait &= not self.is_behind
+
     def share_withheld(self) -> None:
         """Sync the files that were ignored, and that no pattern covers any more."""
         self._disk.ignored.allow()
@@ -273,7 +281,12 @@ class FolderCycle:
             self.is_outside, self._is_begun = not self.is_outside, False
         is_complete = False
         try:
-            self._graph.store_inode(self._disk.check())
+            inode = self._disk.check()
+            if self._graph.ledger is not None:
+                self._graph.ledger.inode = inode
+            self.is_behind = self._may_wait and self._graph.is_behind()
+            if self.is_behind:
+                return _BEHIND_MS
             has_new_rules = self._disk.ignore.follow(self._deps.awake_ms())
             if not self._marker.is_current():
                 self.save()
@@ -308,6 +321,8 @@ class FolderCycle:
     def save(self) -> None:
         """Store the baseline's unsaved entries, which makes the next start faster."""
         self._graph.record(self._baseline)
+        if self._is_begun and (ledger := self._graph.ledger) and ledger.is_due():
+            ledger.follow(self._graph.load())
 
     def cancel_transfers(self) -> None:
         """Drop all jobs of the worker, with their temporary files."""
@@ -334,7 +349,10 @@ class FolderCycle:
         self._disk.settings.follow(self._graph.share_settings)
         self._withhold_unknown()
         self._graph.join(self._disk)
-        for entry in filter(None, map(self._writes.after_kill, self._graph.load())):
+        stored = self._graph.load()
+        if self._graph.ledger is not None:
+            self._graph.ledger.follow(stored)
+        for entry in filter(None, map(self._writes.after_kill, stored)):
             baseline.put(entry, is_stored=True)
             if entry.file != IGNORED and self._disk.is_ignored(entry.path):
                 baseline.put(replace(entry, file=IGNORED))

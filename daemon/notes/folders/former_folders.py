@@ -1,39 +1,19 @@
-"""Recognises a notes folder that was moved, or removed and added again.
+"""Recognises a notes folder that was moved, or removed and added again."""
 
-Such a folder keeps its baseline, so what was done in it meanwhile syncs as usual. Rule:
-only the very same folder does. In a copy, a missing file need not be a deleted one.
-Nor is it in a folder that the person had stopped syncing, unless they say so.
-"""
-
-import os
-from collections.abc import Mapping
-from functools import partial
-from pathlib import Path
+from collections.abc import Iterable
 
 from msgspec.structs import replace
 
-from crdt.replica.replica import Replica
-from crdt.store.sources.notes_folders import BaselineEntry, NotesFolder, read_agreed
-from daemon.notes.folders.in_owner import InOwner
-from daemon.notes.folders.notes_disk import disk_at
+from crdt.store.sources.notes_folders import NotesFolder
+from daemon.notes.folders.ledger.ledger_file import has_ledger
 
 
-def former_folder(
-    in_owner: InOwner, path: str, stored: Mapping[int, NotesFolder]
-) -> int | None:
-    """Return the number of the stored folder that is now at `path`. This blocks.
-
-    A new folder can get the inode of a deleted one. So a file must prove it too, by its
-    change time, which no copy has.
-    """
-    disk = disk_at(Path(path))
-    inode = _inode(path)
-    for number, each in stored.items():
-        is_free = each.is_removed or _inode(each.path) != inode
-        if inode and each.inode == inode and is_free and not each.is_restored:
-            baseline = in_owner(partial(_baseline, folder=number))
-            if any(entry.file.proves(disk.mark(entry.path)) for entry in baseline):
-                return number
+def former_folder(path: str, stored: Iterable[NotesFolder]) -> NotesFolder | None:
+    """Return the stored folder whose ledger is now at `path`. This blocks."""
+    for each in stored:
+        is_free = each.is_removed or not has_ledger(each.path, each.mark)
+        if is_free and not each.is_restored and has_ledger(path, each.mark):
+            return each
     return None
 
 
@@ -45,7 +25,6 @@ def continuing(former: NotesFolder, added: NotesFolder) -> NotesFolder:
     kept = replace(
         added,
         mark=former.mark,
-        is_joining=former.is_joining,
         is_founding=former.is_founding,
         backup_ms=former.backup_ms,
         added_ms=former.added_ms,
@@ -68,14 +47,3 @@ def continuing(former: NotesFolder, added: NotesFolder) -> NotesFolder:
         syncs_plugins=plugins.syncs_plugins,
         plugins_since_ms=plugins.plugins_since_ms,
     )
-
-
-def _baseline(replica: Replica, folder: int) -> list[BaselineEntry]:
-    return replica.read_store(partial(read_agreed, folder=folder))
-
-
-def _inode(path: str) -> int:
-    try:
-        return os.stat(path).st_ino % 2**64
-    except OSError:
-        return 0

@@ -20,6 +20,8 @@ from daemon.notes.folders.editor_paths import NO_EDITOR_FILES, EditorChoice
 from daemon.notes.folders.graph.folder_graph import FolderGraph
 from daemon.notes.folders.in_owner import Answer, InOwner
 from daemon.notes.folders.kinds.file_bytes import FileBytes
+from daemon.notes.folders.ledger.ledger import Ledger
+from daemon.notes.folders.ledger.ledger_file import LedgerFile
 from daemon.notes.folders.moved_files import OtherSpaces
 from daemon.notes.folders.notes_disk import NotesDisk
 from daemon.notes.folders.runner import CycleRunner
@@ -107,6 +109,7 @@ def kept_folder(
     is_read_only: Callable[[], bool],
     others: OtherSpaces | None = None,
     ignored: tuple[IgnoreRecord, OtherRecords],
+    find_ledger: Callable[[], LedgerFile],
     rename_source: Callable[[str], object] = bool,
     is_outside: Callable[[], bool] = bool,
 ) -> KeptFolder:
@@ -122,7 +125,10 @@ def kept_folder(
         progress.advance()
         return in_owner(task)
 
-    graph = FolderGraph(counted, get_linker, number, folder, clocks.wall_ms)
+    ledger = Ledger(find_ledger, counted, clocks.wall_ms)
+    graph = FolderGraph(
+        counted, get_linker, number, folder, clocks.wall_ms, ledger=ledger
+    )
     disk, jobs = NotesDisk(folder, progress.advance, space), _Jobs()
     disk.ignored.record, disk.ignored.others = ignored
     disk.ignored.is_unsaved = disk.ignored.record != IgnoreRecord()

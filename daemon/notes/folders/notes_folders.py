@@ -61,6 +61,7 @@ if TYPE_CHECKING:
     from daemon.notes.folders.graph.folder_graph import FolderGraph
     from daemon.notes.folders.graph.old_copies import BasedFile
     from daemon.notes.folders.kept_folder import KeptFolder
+    from daemon.notes.folders.ledger.ledger_file import LedgerFile
     from daemon.notes.folders.neighbour_folders import ForwardInLoop
     from daemon.notes.folders.runner import Scan
     from daemon.notes.links.linker import GetLinker
@@ -98,8 +99,11 @@ class NotesFolders(RunningPart):
         clocks: Clocks,
         files: AttachmentsInThreads,
         get_linker: "GetLinker",
+        *,
+        personal: "NotesFolders | None" = None,
     ) -> None:
-        """`home` may be the directory of a shared space."""
+        """`home` may be the directory of a shared space, which needs `personal`."""
+        self._personal = personal or self
         self._home = home_of(home)
         self.space: Final = None if home == self._home else home.name
         self._owner = owner
@@ -154,7 +158,7 @@ class NotesFolders(RunningPart):
 
     def running(self) -> "list[tuple[NotesFolder, KeptFolder | None]]":
         """Return each folder with its running sync, or None if it is paused."""
-        return [(each.folder, each.kept) for each in self._used.values()]
+        return [(each.folder, each.kept) for each in [*self._used.values()]]
 
     def scan(self) -> None:
         """Start a scan of every folder, which picks up all files saved so far."""
@@ -208,11 +212,11 @@ class NotesFolders(RunningPart):
         file.
 
         It takes the place of a restored folder that has its path, or that has its
-        source and is shared or not there. A personal folder that was moved or removed
-        keeps its baseline; a removed one gets its missing files again, unless it
-        `deletes_missing` ones. `others` are the folders of the other spaces. Inside one
-        of those it must be empty, unless it `shares_existing` files. `bases` is the
-        baseline with which it begins. Raises `InvalidError` or `ConflictError`.
+        source and is shared, moved or not there. It goes on from its ledger, if it has
+        one. Unless it was moved or restored, or `deletes_missing` files, it gets these
+        again. `others` are the folders of the other spaces. Inside one of those it must
+        be empty, unless it `shares_existing` files. `bases` are baseline entries with
+        which it begins. Raises `InvalidError` or `ConflictError`.
         """
         from daemon.notes.folders import folder_checks as checks
         from daemon.notes.folders.sources import sampled_notes, source_of
@@ -265,9 +269,10 @@ class NotesFolders(RunningPart):
             settings_since_ms=now_ms,
             plugins_since_ms=now_ms,
             has_status_note=has_status_note,
+            restores_missing=not deletes_missing,
+            has_bases=bool(bases),
         )
         if former is not None:
-            folder = replace(folder, restores_missing=not deletes_missing)
             return await self._store_continued(former, folder)
         if self.space is None:
             return await self._store_new(folder, bases)
@@ -283,11 +288,8 @@ class NotesFolders(RunningPart):
         if self.space is not None or path in self._used:
             return None
         stored = await self._owner.run(lambda e: e.read_store(read_with_removed))
-        fitting = {
-            n: each for n, each in stored.items() if source in (None, each.source)
-        }
-        number = await asyncio.to_thread(former_folder, self.in_owner, path, fitting)
-        return None if number is None else stored[number]
+        fitting = [each for each in stored.values() if source in (None, each.source)]
+        return await asyncio.to_thread(former_folder, path, fitting)
 
     async def _store_continued(
         self, former: NotesFolder, added: NotesFolder
@@ -393,14 +395,10 @@ class NotesFolders(RunningPart):
             self._check_new(folder.path)  # another request may have added it meanwhile
             gone = await asyncio.to_thread(_replaced, [*self._used.values()], folder)
 
-            # A restored folder at the same path leaves its baseline to this one.
-            same = (e for e in gone if e.folder.path == folder.path)
-            kept = next((e for e in same if e.folder.source == folder.source), None)
-            folder = replace(
-                folder,
-                inode=kept.folder.inode if kept else 0,
-                last_change_ms=kept.folder.last_change_ms if kept else 0,
-            )
+            # A restored folder leaves its ledger and its baseline to this one.
+            kept = next((e for e in gone if e.folder.source == folder.source), None)
+            if kept is not None:
+                folder = replace(folder, mark=kept.folder.mark, restores_missing=False)
 
             def store(connection: Connection) -> int:
                 for each in gone:
@@ -455,12 +453,16 @@ class NotesFolders(RunningPart):
     async def pause(
         self, path: str, *, is_paused: bool, others: "Sequence[NotesFolders]"
     ) -> NotesFolderReport:
-        """Pause or resume a folder's sync. Raises `NotFoundError`."""
+        """Pause or resume a folder's sync; resuming also ends a wait for other devices.
+        Raises `NotFoundError`.
+        """
         used = await self._find(path)
         if used.folder.is_restored and not is_paused:
             return await self._add_restored(used.folder, others)
         if used.folder.is_paused != is_paused:
             await self._restart(used, is_paused=is_paused)
+        elif used.kept is not None and used.kept.cycle.is_behind:
+            used.kept.runner.stop_waiting()
         return report_of(used.folder, used.kept)
 
     async def configure(
@@ -654,11 +656,24 @@ class NotesFolders(RunningPart):
             is_read_only=self._is_read_only,
             others=NeighbourFolders(self, self._loop),
             ignored=(self._ignore_record(used.folder), self._other_ignore_records),
+            find_ledger=partial(self._ledger_file, used.folder),
             rename_source=lambda name: asyncio.run_coroutine_threadsafe(
                 self._restart(used, source=name), self._loop
             ),
             is_outside=self._is_outside,
         )
+
+    def _ledger_file(self, folder: NotesFolder) -> "LedgerFile":
+        """Find a folder's ledger on the disk. Members must not have its key."""
+        from daemon.notes.folders.ledger.ledger_file import LedgerFile, ledger_path
+
+        vaults = [each for each, _ in self._personal.running()]
+        path = ledger_path(folder, self.space, vaults)
+        return LedgerFile(path, self._personal.person_secret)
+
+    @property
+    def person_secret(self) -> bytes:
+        return self._owner.replica.identity.person_secret
 
     def _ignore_record(self, folder: NotesFolder) -> IgnoreRecord:
         return self._ignored.setdefault(folder.source, IgnoreRecord())
@@ -709,9 +724,11 @@ def _replaced(known: Sequence[_Used], new: NotesFolder) -> list[_Used]:
 
     A shared folder has one path on a device. A vault reports the other as a leftover.
     """
+    from daemon.notes.folders.ledger.ledger_file import has_ledger
 
     def is_replaced(old: NotesFolder) -> bool:
         is_over = new.marker_stamp is not None or not os.path.isdir(old.path)
+        is_over = is_over or has_ledger(new.path, old.mark)
         is_at_path = os.path.realpath(old.path) == new.path
         return is_at_path or (old.source == new.source and is_over)
 

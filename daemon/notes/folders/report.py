@@ -118,6 +118,17 @@ _OUTSIDE: Final = (
     ),
     Message("notes_folder.outside.fix", "They sync once it is in the space again."),
 )
+_BEHIND: Final = (
+    Message(
+        "notes_folder.behind",
+        "its files have changes that this device is yet to get from your others",
+    ),
+    Message(
+        "notes_folder.behind.fix",
+        "Turn one of them on. If that is not possible, go on without it, at the risk of"
+        " conflicts: 'fractality folder resume'.",
+    ),
+)
 _HAS_ERASED: Final = (
     Message(
         "notes_folder.erased",
@@ -209,7 +220,7 @@ def scan_report(
 ) -> ScanReport:
     """Return the progress of a folder's scan; `is_silent` means that it has stalled."""
     path = folder.path
-    if kept is None or scan is None or scan.has_failed or kept.cycle.is_outside:
+    if kept is None or scan is None or scan.has_failed or _absence(kept):
         return ScanReport(path, is_read=False, trouble=_trouble(folder, kept))
     if not scan.is_over:
         trouble = (
@@ -311,13 +322,20 @@ def _trouble(
                 "It is tried again. See 'fractality status' and the log.",
             ),
         )
-    if kept.cycle.is_outside:
-        return _OUTSIDE
+    if absence := _absence(kept):
+        return absence
     if question := _question(kept.runner.gone, _erased(kept)):
         return question
     if WITHHELD in kept.runner.left_out.values():
         return _HAS_WITHHELD
     return UNWATCHED if kept.watcher.is_refused else (None, None)
+
+
+def _absence(kept: "KeptFolder") -> tuple[str, str] | None:
+    """Return why a running folder leaves the person's changes unread, if it does."""
+    if kept.cycle.is_outside:
+        return _OUTSIDE
+    return _BEHIND if kept.cycle.is_behind else None
 
 
 def _erased(kept: "KeptFolder") -> list[str]:

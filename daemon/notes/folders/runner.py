@@ -113,6 +113,9 @@ class CycleRunner:
         """Delete the files that may be old copies of erased ones, or sync them."""
         self._work.put(lambda: self._cycle.answer_erased(are_deleted=are_deleted))
 
+    def stop_waiting(self) -> None:
+        self._work.put(self._cycle.stop_waiting)
+
     def share_withheld(self) -> None:
         self._work.put(self._cycle.share_withheld)
 

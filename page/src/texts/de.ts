@@ -2732,6 +2732,8 @@ export const messages: MessageTable = {
   "notes_folder.absent_on_resume": "Der Ordner ist nicht da und bleibt pausiert. Schließ seinen Datenträger an, oder nenne einen Ordner für diese Notizen, auch einen neuen: {command}",
   "notes_folder.already_synced": "Dieses Gerät synchronisiert den Ordner schon.",
   "notes_folder.around_other_space": "Er darf kein Notizordner eines anderen Bereichs sein und keinen enthalten: {path}",
+  "notes_folder.behind": "seine Dateien haben Änderungen, die dieses Gerät erst noch von deinen anderen bekommen muss",
+  "notes_folder.behind.fix": "Schalte eines davon ein. Wenn das nicht geht, mach ohne es weiter, auch wenn dabei Konflikte entstehen können: „fractality folder resume“.",
   "notes_folder.cannot_be_created": "Der Ordner lässt sich nicht anlegen",
   "notes_folder.crowded": "in dem Ordner sind zu viele Dateien",
   "notes_folder.crowded.fix": "Synchronisiere einen kleineren Ordner.",

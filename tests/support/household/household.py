@@ -224,7 +224,7 @@ class Household:
 
     def top_folders(self, one):
         """Return one name for each folder: renames can leave a second, empty one."""
-        folders = [e for e in one.vault.glob("*/") if "(not shared)" not in e.name]
+        folders = [e for e in one.vault.glob("[!.]*/") if "(not shared)" not in e.name]
         folders.sort(key=lambda e: ((e / MARKER).exists(), len([*e.rglob("*.md")]), e))
         return sorted({folder_of(each.name): each.name for each in folders}.values())
 

@@ -73,7 +73,7 @@ class GraphChanges:
         """Move the nodes of deleted files to the trash."""
         entries = [self._baseline.entries[each.node] for each in actions]
         moved = {each.node: each.moved_to for each in actions}
-        stale = self._graph.moved_bases(
+        stale = self._graph.intake.stale_saves.loaded_digests(
             [
                 ReadNote(entry.path, each.moved_to.mark, each.unread, entry)
                 for each, entry in zip(actions, entries, strict=True)

@@ -76,15 +76,16 @@ from daemon.notes.folders.graph.departures import (
 )
 from daemon.notes.folders.graph.editor_entries import EditorEntries
 from daemon.notes.folders.graph.exported_thoughts import adopt_exported
-from daemon.notes.folders.graph.file_contents import ReadNote, RenderedFile
+from daemon.notes.folders.graph.file_contents import RenderedFile
 from daemon.notes.folders.graph.file_intake import FileIntake
 from daemon.notes.folders.graph.folder_source import FolderSource
 from daemon.notes.folders.graph.listed_folders import ListedFolders
 from daemon.notes.folders.graph.namesakes import Namesakes
 from daemon.notes.folders.graph.note_names import NewNames
-from daemon.notes.folders.graph.restored_baseline import RestoredBaseline
-from daemon.notes.folders.graph.restored_saves import RestoredSaves
+from daemon.notes.folders.graph.resuming import Resumption, is_behind
 from daemon.notes.folders.in_owner import InOwner, in_groups
+from daemon.notes.folders.ledger.frames import Frame
+from daemon.notes.folders.ledger.ledger import Ledger
 from daemon.notes.folders.note_paths import is_synced, item_at
 from daemon.notes.folders.notes_disk import NotesDisk
 from daemon.notes.folders.reconcile.actions import GiveItem
@@ -109,13 +110,16 @@ class FolderGraph:
         folder: int,
         settings: NotesFolder,
         wall_ms: Callable[[], int],
+        *,
+        ledger: Ledger | None = None,
     ) -> None:
         """`folder` is the number of the folder in the store."""
-        self._in_owner = in_owner
+        self.ledger: Final = ledger
+        self._in_owner = in_owner = ledger.in_owner if ledger else in_owner
         self._settings = settings
         self.wall_ms: Final = wall_ms
         self._has_editor = settings.syncs_settings or settings.syncs_plugins
-        self._source = FolderSource(get_linker, folder, settings, wall_ms)
+        self._source = FolderSource(get_linker, folder, settings, wall_ms, ledger)
         self.source: Final = settings.source
         self.intake: Final = FileIntake(in_owner, self._source, settings, wall_ms)
         self._files = AttachmentNodes(self._source, settings, self.intake.modes)
@@ -128,9 +132,6 @@ class FolderGraph:
         )
         self.folders: Final = ListedFolders(in_owner, self._source, wall_ms)
         self.namesakes: Final = Namesakes(in_owner, settings, wall_ms)
-        self.restored_saves: Final = RestoredSaves(
-            in_owner, self._source, lambda: self._settings, wall_ms
-        )
 
     def load(self) -> list[BaselineEntry]:
         """Return the stored baseline."""
@@ -148,24 +149,53 @@ class FolderGraph:
         self.save([*filter(None, unsaved.values())], gone=gone)
 
     def join(self, disk: NotesDisk) -> None:
-        """On a folder's first sync, pair old copies and exports with their nodes."""
+        """Find the baseline of a folder that is new or was away."""
+        if self._settings.is_joining:
+            if self._settings.is_founding:
+                self.namesakes.announce(is_read=False)
+            self._resume(disk, self.ledger.read() if self.ledger else [])
         if self._settings.restores_missing:
             # Like formerly ignored files, these are written again unless renamed.
             missing = (each for each in self.load() if not disk.mark(each.path))
             self.save([replace(each, file=IGNORED) for each in missing])
             self.folders.write(set(), {})
             self._update(restores_missing=False)
-        if not self._settings.is_joining:
-            return
-        if self._settings.is_founding:
-            self.namesakes.announce(is_read=False)
-        restored = RestoredBaseline(self, disk, self._settings.inode)
-        restored.drop_outdated()
+
+    def _resume(self, disk: NotesDisk, frames: Sequence[Frame]) -> None:
+        """Take the baseline from the ledger's `frames`. Without any, the folder is an
+        outdated copy: its files and exports are paired with their nodes.
+        """
+        stored, settings = self.load(), self._settings
+        found = Resumption(self._in_owner, self._source, disk, self._is_current)
+        found.find(frames, stored)
+        given = stored if settings.has_bases else []
+        taken = {each for entry in given for each in (entry.node, entry.path)}
+        entries = [e for e in found.entries if taken.isdisjoint((e.node, e.path))]
+        kept = taken | {each.node for each in entries}
+        self.save([], gone=[each.node for each in stored if each.node not in kept])
+        for group in in_groups(entries):
+            self.save(group, found.contents(group))
+        self.intake.stale_saves.keep_replaced(found.replaced)
         if not self._is_read_only():
             adopt_exported(self._in_owner, self._source, disk)
-        self.pair_old_copies(disk, disk.scan(is_synced).keys() - restored.saved_later())
-        restored.complete(self._source.folder, self._settings.last_change_ms)
-        self._update(is_joining=False, inode=disk.check(), backup_ms=restored.backup_ms)
+        files = disk.scan(is_synced).keys()
+        self.pair_old_copies(
+            disk, files & found.undecided if found.is_original else files
+        )
+        times = (each.file.time_ns // 1_000_000 for each in stored)
+        self._update(
+            is_joining=False,
+            has_bases=False,
+            restores_missing=settings.restores_missing or not found.may_delete,
+            backup_ms=max(times, default=1)
+            if found.has_lost_texts
+            else settings.backup_ms,
+        )
+
+    def is_behind(self) -> bool:
+        """Whether a joining folder has changes that the store is yet to get."""
+        frame = self.ledger.last if self.ledger and self._settings.is_joining else None
+        return frame is not None and self._in_owner(partial(is_behind, frame))
 
     def end_founding(self) -> None:
         """Record that no file is left to read, if the folder has founded its source."""
@@ -238,13 +268,6 @@ class FolderGraph:
 
     def store_marker_stamp(self, stamp: MarkerStamp) -> None:
         self._update(marker_stamp=stamp)
-
-    def store_inode(self, inode: int) -> None:
-        """Store the inode of the folder itself, if it has changed. Until `join`, the
-        stored one is that of a backup.
-        """
-        if inode != self._settings.inode and not self._settings.is_joining:
-            self._update(inode=inode)
 
     def store_inner_mounts(self, mounts: tuple[str, ...]) -> None:
         """Store the subfolders at which disks are mounted, if they have changed."""
@@ -395,7 +418,6 @@ class FolderGraph:
             for key in writable:
                 if key in agreed and (note := current(key)):
                     self._names(replica).relabel(note, agreed[key], self._source.folder)
-                    self.restored_saves.compare(replica, agreed[key])
             files = adopted(replica, self._source.name, writable)
             if files:
                 replica.apply(files, self.wall_ms())
@@ -411,27 +433,27 @@ class FolderGraph:
 
         return self._in_owner(write)
 
-    def moved_bases(self, files: Sequence[ReadNote]) -> dict[NodeKey, bytes]:
-        """Return the digests of the outdated versions on which some moved files are
-        based: those of stale saves, and those that synced after a restored backup.
-        """
-        synced = self.restored_saves.synced_digests(files)
-        return self.intake.stale_saves.loaded_digests(files) | synced
-
     def unchanged(self, entries: Sequence[BaselineEntry]) -> list[BaselineEntry]:
         """Return the entries whose nodes match their files, with `state` filled in."""
 
-        def with_state(replica: Replica, entry: BaselineEntry) -> BaselineEntry | None:
-            if (now := self._now(replica, entry.node)) is None:
-                return None
-            if now.file is None:
-                digest = content_digest(self._source.shown.content(replica, now.key))
-            else:
-                digest = bytes.fromhex(now.file.hash)
-            return replace(entry, state=now.state) if digest == entry.digest else None
+        def find(replica: Replica) -> list[BaselineEntry]:
+            found = ((each, self._state_of(replica, each)) for each in entries)
+            return [replace(e, state=state) for e, state in found if state is not None]
 
-        found = self._in_owner(lambda each: [with_state(each, e) for e in entries])
-        return [*filter(None, found)]
+        return self._in_owner(find)
+
+    def _state_of(self, replica: Replica, entry: BaselineEntry) -> bytes | None:
+        """Return the state of an entry's node; None unless it has that content."""
+        if (now := self._now(replica, entry.node)) is None:
+            return None
+        if now.file is None:
+            digest = content_digest(self._source.shown.content(replica, now.key))
+        else:
+            digest = bytes.fromhex(now.file.hash)
+        return now.state if digest == entry.digest else None
+
+    def _is_current(self, replica: Replica, entry: BaselineEntry) -> bool:
+        return self._state_of(replica, entry) is not None
 
     def contents(self, notes: Iterable[BaselineEntry]) -> dict[NodeKey, bytes]:
         """Return the content that these notes had at their last sync."""

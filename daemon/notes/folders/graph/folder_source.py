@@ -35,6 +35,7 @@ from crdt.store.sources.replaced_contents import keep_replaced
 from daemon.notes.folders.editor_paths import is_settings
 from daemon.notes.folders.graph import first_meetings
 from daemon.notes.folders.graph.shown_notes import ShownNotes
+from daemon.notes.folders.ledger.ledger import Ledger
 from daemon.notes.imports.changed_notes import SourceNotes
 from daemon.notes.links.linker import GetLinker
 from daemon.notes.links.placeholders import unneeded
@@ -49,6 +50,7 @@ class FolderSource:
         folder: int,
         settings: NotesFolder,
         wall_ms: Callable[[], int],
+        ledger: Ledger | None,
     ) -> None:
         """`folder` is the number of the folder in the store."""
         self.linker: Final = get_linker
@@ -57,7 +59,7 @@ class FolderSource:
         self.shown: Final = ShownNotes(
             self.name, has_new_thoughts=settings.has_new_thoughts
         )
-        self._wall_ms = wall_ms
+        self._wall_ms, self._ledger = wall_ms, ledger
         self._notes: SourceNotes | None = None
 
     def notes(self, replica: Replica) -> SourceNotes:
@@ -111,10 +113,15 @@ class FolderSource:
             for key, departure in departures.items():
                 write_departure(store, key, departure, is_pending=True)
 
-        if not asked:
+        outcomes: Sequence[Outcome | RefusedError] = ()
+        if asked:
+            outcomes = replica.apply(asked, self._wall_ms(), beside=agree)
+        else:
             replica.write_store(agree)
+        if self._ledger is not None:
+            self._ledger.note(replica, dict.fromkeys(gone) | {e.node: e for e in notes})
+        if not asked:
             return
-        outcomes = replica.apply(asked, self._wall_ms(), beside=agree)
         renamed = (
             e
             for e in asked

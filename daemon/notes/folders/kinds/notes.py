@@ -62,8 +62,6 @@ class NoteHandler:
             for group in groups:
                 notes = [*self._notes(group, failed)]
                 taken = intake.take(notes, self._baseline.entries)
-                merged = [each for each in taken if isinstance(each, BaselineEntry)]
-                self._graph.restored_saves.compare_all(merged)
                 for note, found in zip(notes, taken, strict=True):
                     if isinstance(found, BaselineEntry):
                         yield note.path, TakenFile(found, is_stored=not found.state)

@@ -1,0 +1,134 @@
+"""Keeps a folder's ledger in step with its stored baseline.
+
+Rules of this file:
+
+1. A frame is written after the store's commit. So the ledger may lag, but never leads.
+2. A ledger that cannot be written is deleted, since it would lag further and further.
+"""
+
+from collections.abc import Callable, Mapping, Sequence
+from functools import cached_property, partial, reduce
+from typing import Final
+
+from crdt.graph.origin import is_erased
+from crdt.ids import DeviceId, NodeKey
+from crdt.read_model.graph_view import any_node
+from crdt.read_model.origins import changed_here
+from crdt.replica.replica import Replica
+from crdt.store.erasures import read_erased
+from crdt.store.sources.notes_folders import BaselineEntry
+from crdt.vectors import VersionVector, merged
+from daemon.notes.folders.in_owner import Answer, InOwner, in_groups
+from daemon.notes.folders.ledger.frames import Frame, Record, compacted, last_entries
+from daemon.notes.folders.ledger.ledger_file import LedgerFile
+
+_DAY_MS: Final = 24 * 3_600_000
+_KEPT_MS: Final = 7 * _DAY_MS
+"""How long superseded records stay; an editor may hold their texts that long."""
+_RETRY_MS: Final = 60_000
+_SPARE_RECORDS: Final = 1_000
+
+
+def own_vector(replica: Replica) -> dict[DeviceId, int]:
+    """Return a store's envelopes, with the one that is to carry unsealed changes."""
+    vector, own = dict(replica.vector), replica.identity.device
+    if replica.seal_due_ms is not None:
+        vector[own] = vector.get(own, 0) + 1
+    return vector
+
+
+class Ledger:
+    """The ledger of one folder. `note` runs in the owner thread; the rest block."""
+
+    def __init__(
+        self,
+        find: Callable[[], LedgerFile],
+        in_owner: InOwner,
+        wall_ms: Callable[[], int],
+    ) -> None:
+        self._find, self._in_owner, self._wall_ms = find, in_owner, wall_ms
+        self.inode = 0
+        """That of the notes folder itself."""
+        self._file: LedgerFile | None = None
+        """Set while the file agrees with the stored baseline."""
+        self._unwritten: list[Frame] = []
+        self._due_ms = self._room = self._erased_ms = 0
+
+    def read(self) -> list[Frame]:
+        return self._find().read()[0]
+
+    @cached_property
+    def last(self) -> Frame | None:
+        """The last frame, as of the first use."""
+        return next(reversed(self.read()), None)
+
+    def in_owner(self, task: Callable[[Replica], Answer]) -> Answer:
+        """Run a task in the owner thread, and then append the frames that it noted."""
+        try:
+            return self._in_owner(task)
+        finally:
+            frames, self._unwritten = self._unwritten, []
+            if frames and self._file is not None:
+                self._room -= sum(len(each.records) for each in frames)
+                self._guarded(self._file, partial(self._file.append, frames))
+
+    def note(
+        self, replica: Replica, entries: Mapping[NodeKey, BaselineEntry | None]
+    ) -> None:
+        """Queue the baseline entries of a commit; None deletes one."""
+        if entries and self._file is not None:
+            self._unwritten.append(self._frame(entries, replica))
+
+    def is_due(self) -> bool:
+        """Whether it has to be compacted, scrubbed or written anew by `follow`."""
+        if self._wall_ms() >= self._due_ms or self._room < 0:
+            return True
+        return self._in_owner(_erased_ms) != self._erased_ms
+
+    def follow(self, baseline: Sequence[BaselineEntry]) -> None:
+        """Compact the ledger, and make it end with the stored `baseline`."""
+        file, now_ms = self._find(), self._wall_ms()
+        self._erased_ms = self._in_owner(_erased_ms)
+        found, is_whole = file.read()
+        own = self._in_owner(lambda replica: replica.identity.device)
+        # The envelopes of a former device may be void, and their changes made anew.
+        frames = found if found and found[-1].device == own else []
+        last = last_entries(frames)
+        wanted = dict.fromkeys(last) | {each.node: each for each in baseline}
+        changed = {key: e for key, e in wanted.items() if e != last.get(key)}
+        if changed or not frames:
+            frames = [*frames, self._in_owner(partial(self._frame, changed))]
+        gone = in_groups([key for key, each in wanted.items() if each is None])
+        erased = {e for keys in gone for e in self._in_owner(partial(_erased, keys))}
+        frames = compacted(frames, now_ms - _KEPT_MS, erased)
+        self._file, self._due_ms = file, now_ms + _DAY_MS
+        self._room = _SPARE_RECORDS + sum(len(each.records) for each in frames)
+        if frames != found or not is_whole:
+            self._guarded(file, partial(file.replace, frames))
+
+    def _guarded(self, file: LedgerFile, write: Callable[[], None]) -> None:
+        try:
+            write()
+        except OSError:
+            file.delete()
+            self._file, self._due_ms = None, self._wall_ms() + _RETRY_MS
+
+    def _frame(
+        self, entries: Mapping[NodeKey, BaselineEntry | None], replica: Replica
+    ) -> Frame:
+        vector, own = own_vector(replica), replica.identity.device
+        held: VersionVector = reduce(merged, replica.acknowledged.values(), {})
+        elsewhere = {e: min(count, vector.get(e, 0)) for e, count in held.items()}
+        changed = {*replica.read_store(partial(changed_here, keys=entries))}
+        records = [Record(key, each, key in changed) for key, each in entries.items()]
+        return Frame(own, self._wall_ms(), self.inode, vector, elsewhere, records)
+
+
+def _erased_ms(replica: Replica) -> int:
+    """Return when the store was last scrubbed of an erased node, or 0."""
+    erased = replica.read_store(read_erased)
+    return 0 if erased is None else erased.time_ms
+
+
+def _erased(keys: Sequence[NodeKey], replica: Replica) -> list[NodeKey]:
+    return [key for key in keys if (e := any_node(replica, key)) and is_erased(e)]
