@@ -235,8 +235,6 @@ def _forwarded_saves(folder: NotesFolderReport) -> Iterator[Attention]:
 
 
 def _notes_folder(folder: NotesFolderReport) -> Iterator[Attention]:
-    if folder.is_outside:
-        return  # the space has an entry, which says what to do
     level: AttentionLevel = "problem"
     if folder.has_question:
         level = "question"

@@ -384,14 +384,12 @@ def test_a_restored_folder_is_found_under_a_new_name(house, new):
 
     restore_and_resume(house, desk, space)
     if new:
-        wait_until((home / ".fractalityignore").exists)
-        assert wait_listed(desk, home) == "attention.marker_stray"
-        run(desk, "space", "share", home, "--to", space, "--yes")
+        wait_until(lambda: wait_listed(desk, home) == "notes_folder.was_ignored")
+        run(desk, "folder", "resume", home, "--sync-ignored", "--space", space)
 
-    name = "family" if new else "Home"
-    files = {at.replace("family", name): text for at, text in (FAMILY | new).items()}
+    files = {at.replace("family", "Home"): text for at, text in (FAMILY | new).items()}
     wait_until(lambda: files_of(ada) == files)
-    wait_until(lambda: files_of(desk) == files | {f"{name}/Pin.md": "1\n"})
+    wait_until(lambda: files_of(desk) == files | {"Home/Pin.md": "1\n"})
     assert "Pin" not in str(in_space(desk, space).get("/v1/nodes"))
 
 

@@ -11,12 +11,13 @@ Rules of this file:
 2. If many files are gone at once, nothing is done until the user has confirmed it.
 3. After a fault, everything is compared again from the stored baseline, as after a
    crash.
-4. While this device is outside its shared space, the files that it has synced are left
-   alone. What the person does to them meanwhile syncs afterwards, as after a pause.
+4. While this device is outside its shared space, nothing that the person does to the
+   files is undone. It syncs afterwards, as after a pause.
 """
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence, Set
 from contextlib import suppress
+from itertools import filterfalse
 from typing import Final
 
 import msgspec
@@ -58,6 +59,7 @@ from daemon.notes.folders.note_paths import SyncKind, item_at
 from daemon.notes.folders.notes_disk import NotesDisk
 from daemon.notes.folders.reconcile.actions import (
     FileAction,
+    Forget,
     MoveFile,
     RemoveFile,
     RemoveNode,
@@ -458,13 +460,10 @@ class FolderCycle:
             self._postpone(files, keys)
             return False
 
-        if not self.is_outside and self._take_late_saves(files, keys):
+        if self._take_late_saves(files, keys):
             return True
         known = self._known(files, keys)
         self.is_outside |= self._deps.is_outside()  # that may be why it is read-only
-        if self.is_outside:
-            self._write_new(known, files, keys)
-            return True
         if pairing := plan_identities(known, files, keys):
             self._postpone(files, keys)
             self._queue(
@@ -472,6 +471,8 @@ class FolderCycle:
             )
             return True
         actions = plan(known, files, keys)
+        if self.is_outside:
+            actions = [*filterfalse(_is_for_missing_file, actions)]
         if not known.is_read_only:
             actions = self.moved.with_moves(actions, self._nodes, files)
 
@@ -495,16 +496,6 @@ class FolderCycle:
 
         self._apply(actions, files, keys, is_read_only=known.is_read_only)
         return decision is GuardDecision.ALLOW or bool(actions)
-
-    def _write_new(self, known: Known, files: Scanned, keys: set[NodeKey]) -> None:
-        """Write only the nodes that have had no file here, as in a new folder."""
-        writes = [
-            each
-            for each in plan(known, files, keys)
-            if isinstance(each, WriteFile) and each.node not in self._baseline.entries
-        ]
-        written = {each.node for each in writes}
-        self._queue(self._applier.apply(writes, {}, written, is_read_only=True))
 
     def _awaits_other_spaces(self) -> bool:
         """Whether a missing file may be in the folder of a space that is not open."""
@@ -693,3 +684,7 @@ class FolderCycle:
         return min(
             (ms for ms in (*waits, self._retry_ms()) if ms is not None), default=None
         )
+
+
+def _is_for_missing_file(action: FileAction) -> bool:
+    return isinstance(action, WriteFile | Forget) and action.is_gone

@@ -111,13 +111,6 @@ _SILENT: Final = (
     ),
     Message("notes_folder.silent.fix", "Try again when that is over."),
 )
-_OUTSIDE: Final = (
-    Message(
-        "notes_folder.outside",
-        "this device is not in the space, so your changes wait in the folder",
-    ),
-    Message("notes_folder.outside.fix", "They sync once it is in the space again."),
-)
 _BEHIND: Final = (
     Message(
         "notes_folder.behind",
@@ -202,11 +195,6 @@ class NotesFolderReport(msgspec.Struct, frozen=True):
     """Former paths at which notes were just saved, with their present paths."""
 
     @property
-    def is_outside(self) -> bool:
-        """Whether it waits until its shared space has added this device."""
-        return self.cause == _OUTSIDE[0]
-
-    @property
     def has_question(self) -> bool:
         return bool(self.gone or self.erased) or self.cause == _HAS_WITHHELD[0]
 
@@ -220,7 +208,7 @@ def scan_report(
 ) -> ScanReport:
     """Return the progress of a folder's scan; `is_silent` means that it has stalled."""
     path = folder.path
-    if kept is None or scan is None or scan.has_failed or _absence(kept):
+    if kept is None or scan is None or scan.has_failed or kept.cycle.is_behind:
         return ScanReport(path, is_read=False, trouble=_trouble(folder, kept))
     if not scan.is_over:
         trouble = (
@@ -322,20 +310,13 @@ def _trouble(
                 "It is tried again. See 'fractality status' and the log.",
             ),
         )
-    if absence := _absence(kept):
-        return absence
+    if kept.cycle.is_behind:
+        return _BEHIND
     if question := _question(kept.runner.gone, _erased(kept)):
         return question
     if WITHHELD in kept.runner.left_out.values():
         return _HAS_WITHHELD
     return UNWATCHED if kept.watcher.is_refused else (None, None)
-
-
-def _absence(kept: "KeptFolder") -> tuple[str, str] | None:
-    """Return why a running folder leaves the person's changes unread, if it does."""
-    if kept.cycle.is_outside:
-        return _OUTSIDE
-    return _BEHIND if kept.cycle.is_behind else None
 
 
 def _erased(kept: "KeptFolder") -> list[str]:

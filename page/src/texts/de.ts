@@ -2761,8 +2761,6 @@ export const messages: MessageTable = {
   "notes_folder.not_synced": "Dieses Gerät synchronisiert den Ordner nicht.",
   "notes_folder.of_other_space": "Er darf nicht der Ordner eines anderen geteilten Bereichs sein und in keinem liegen. Wenn jener Bereich ihn nicht mehr nutzt, lösche {marker}",
   "notes_folder.other_name": "dieser Datenträger erlaubt den Namen „{name}“ nicht, deshalb finden Links in anderen Programmen diese Datei nicht. Benenne die Notiz um",
-  "notes_folder.outside": "dieses Gerät ist nicht im Bereich, deshalb warten deine Änderungen im Ordner",
-  "notes_folder.outside.fix": "Sie werden synchronisiert, sobald es wieder im Bereich ist.",
   "notes_folder.paused.fix": "Zum Fortsetzen: „fractality folder resume“.",
   "notes_folder.read_only": "dieses Gerät darf nicht in den Ordner schreiben",
   "notes_folder.reader": "du darfst in diesem Bereich nicht schreiben, deshalb bleibt diese Version nur in diesem Ordner",

@@ -157,7 +157,7 @@ class FolderGraph:
         if self._settings.restores_missing:
             # Like formerly ignored files, these are written again unless renamed.
             missing = (each for each in self.load() if not disk.mark(each.path))
-            self.save([replace(each, file=IGNORED) for each in missing])
+            self.save([replace(e, file=IGNORED, planned=None) for e in missing])
             self.folders.write(set(), {})
             self._update(restores_missing=False)
 

@@ -22,7 +22,12 @@ from crdt.graph.origin import former_items, item_in, item_tag
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import any_node
 from crdt.replica.replica import Replica
-from crdt.store.sources.notes_folders import BaselineEntry, FileMark, content_digest
+from crdt.store.sources.notes_folders import (
+    DIGEST_BYTES,
+    BaselineEntry,
+    FileMark,
+    content_digest,
+)
 from crdt.store.sources.replaced_contents import replaced_with_times
 from daemon.formats.markdown.notes import MAX_NOTE_BYTES, is_note
 from daemon.notes.folders.disk.errors import NoteChangedError
@@ -89,7 +94,7 @@ class Resumption:
                 or any((frames[-1].elsewhere, *e.acknowledged.values()))
             )
         )
-        digests = {each.digest for each in (*found, *last)}
+        digests = {e.digest for x in (*found, *last) for e in (x, x.planned or x)}
         # An entry from before a lost rename may have the path of a later one.
         found.sort(key=lambda each: each == known[each.node][-1][1].entry)
         self.entries = [
@@ -186,9 +191,9 @@ class Resumption:
 
         A file with one of the ledger's `digests` may have been renamed.
         """
-        if mark is None or mark.time_ns >= entry.file.time_ns or entry.planned:
+        if mark is None or mark.time_ns >= entry.file.time_ns:
             return False
         with suppress(NoteChangedError):
             found = self._disk.sha256(entry.path, mark)
-            return found[: len(entry.digest)] not in digests
+            return digests.isdisjoint((found, found[:DIGEST_BYTES]))
         return False

@@ -12,7 +12,7 @@ from daemon.notes.folders.notes_folders import NotesFolders, _Used
 
 
 def cycle(step, waiting=dict):
-    state = {"gone": None, "left_out": {}, "is_outside": False, "is_behind": False}
+    state = {"gone": None, "left_out": {}, "is_behind": False}
     return Mock(step=step, unread=list, waiting=waiting, **state)
 
 
