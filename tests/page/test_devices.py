@@ -127,7 +127,7 @@ def test_a_removal_offers_to_leave_the_circles(browser, tmp_path):
         circle = laptop.api.request("POST", "/v1/circles", {"name": "Study"}).document
         page.get_by_role("listitem", name="phone").get_by_text("Remove").click()
         question = page.get_by_role("dialog")
-        expect(question).to_contain_text("in these circles: Study")
+        expect(question).to_contain_text("These circles refuse it: Study")
         question.get_by_label("Leave these circles too").check()
         keep_picture(page, "devices-remove-circles")
 

@@ -150,9 +150,9 @@ def test_a_hidden_side_that_stays_in_another_shared_space_is_listed():
         run(ada, "folder", "resume", vault(ada) / "club", "--space", club)
         wait_until(lambda: "attention.conflict_not_shared" in codes(ada))
 
-        assert f"restore-node Bank --space {family}" in str(
-            ada.api.get("/v1/attention")
-        )
+        (key,) = (e["key"] for e in trash()["items"] if e["label"] == "Bank")
+        advice = f"restore-node {key} --space {family}"
+        assert advice in str(ada.api.get("/v1/attention"))
         assert not in_home(ada.home, hidden, space=club)
         run(ada, "restore-node", "Bank", "--space", family)
         assert hidden in str(sides(in_space(ada, family)))
