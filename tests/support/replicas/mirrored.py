@@ -24,6 +24,12 @@ from daemon.attachments.described import file_metadata
 from daemon.notes.folders.cycle import CycleDeps, FolderCycle
 from daemon.notes.folders.disk.errors import ELSEWHERE, NameRefusedError
 from daemon.notes.folders.graph.folder_graph import FolderGraph
+from daemon.notes.folders.ledger.ledger import Ledger
+from daemon.notes.folders.ledger.ledger_file import (
+    LEDGER_FOLDER,
+    LedgerFile,
+    ledger_path,
+)
 from daemon.notes.folders.moved_files import OtherSpaces
 from daemon.notes.folders.notes_disk import NotesDisk
 from daemon.notes.folders.notes_folders import changed_keys
@@ -150,6 +156,8 @@ class Mirrored:
     """After so many acts of the daemon somebody does something."""
     others: OtherSpaces | None = None
     source: str = "notes"
+    ledger_mark: str = ""
+    """If it has a ledger: the folder's mark."""
 
     def __post_init__(self) -> None:
         self.folder.mkdir(exist_ok=True)
@@ -166,7 +174,7 @@ class Mirrored:
         settings = NotesFolder(
             str(self.folder),
             self.source,
-            f"{self.device.number:04}",
+            self.ledger_mark or f"{self.device.number:04}",
             has_new_thoughts=self.has_new_thoughts,
             is_joining=self.is_joining,
             **self.settings,
@@ -174,8 +182,15 @@ class Mirrored:
         self.replica.write_store(lambda store: write_notes_folder(store, settings, 1))
         if self.jobs:
             self.jobs.clear()
+        self.ledger_file = LedgerFile(ledger_path(settings, None, ()), bytes(32))
+        ledger = Ledger(lambda: self.ledger_file, self._in_owner, self._now_ms)
         graph = FolderGraph(
-            self._in_owner, linker_of, 1, settings, lambda: self.device.now_ms
+            self._in_owner,
+            linker_of,
+            1,
+            settings,
+            self._now_ms,
+            ledger=ledger if self.ledger_mark else None,
         )
         disk = MortalDisk(settings, self._tick, self.refused)
         deps = CycleDeps(
@@ -188,6 +203,9 @@ class Mirrored:
             lambda: self.replica.is_outside,
         )
         self.cycle = FolderCycle(disk, graph, deps)
+
+    def _now_ms(self) -> int:
+        return self.device.now_ms
 
     def _rename_source(self, source: str) -> None:
         self.source = source
@@ -259,7 +277,7 @@ class Mirrored:
         return {
             path.relative_to(self.folder).as_posix(): path.read_bytes().decode()
             for path in sorted(self.folder.rglob("*"))
-            if path.is_file()
+            if path.is_file() and path.parent.name != LEDGER_FOLDER
         }
 
     def do(self, *commands: Executable) -> None:
