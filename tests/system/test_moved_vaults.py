@@ -1,11 +1,11 @@
-"""A vault that is moved, or removed and added again, keeps the record of its files."""
+"""A vault that is moved, or removed and added again, goes on from its ledger."""
 
 import shutil
 
 import pytest
 
 from tests.support.daemons.daemons import wait_until
-from tests.support.daemons.device_groups import start
+from tests.support.daemons.device_groups import peer_port, start
 from tests.support.daemons.households import (
     files_of,
     household,
@@ -86,6 +86,44 @@ def test_adding_a_removed_folder_again_deletes_only_on_request(two, flags):
 
     wait_until(lambda: files_of(desk) == files_of(ada) == wanted)
     assert not ada.api.get("/v1/conflicts")["items"]
+
+
+def test_a_vault_goes_on_after_a_restore_and_on_another_disk(tmp_path):
+    """The desk is off at first, so the folder asks. Nothing becomes a conflict."""
+    with household() as house:
+        ada = house.first("ada")
+        desk = house.further(ada, "desk")
+        save(ada, FILES)
+        house.keep_vaults(ada, desk)
+        wait_calm(ada, desk)
+        run(ada, "backup", house.folder / "backup")
+        save(desk, {"Tea.md": "Black.\n", "Rent.md": "Rent is 720.\n"})
+        wait_until(lambda: files_of(ada) == files_of(desk))
+        wait_calm(ada, desk)
+        desk.stop()
+        wanted = work_in(vault(ada))
+        save(ada, {"Tea.md": FILES["Tea.md"]})
+        wait_until(lambda: "Letter" in str(ada.api.get("/v1/nodes")))
+        ada.kill()
+
+        new = house.regained("new", "ada", "restore", house.folder / "backup")
+        run(new, "folder", "resume", vault(ada))
+        wait_until(lambda: wait_listed(new, vault(ada)) == "notes_folder.behind")
+        run(new, "sync", "--resume")
+        run(new, "peers", "--add", f"127.0.0.1:{peer_port(start(desk))}")
+        wait_until(lambda: files_of(desk) == files_of(ada) == wanted)
+
+        with new.standing_still():
+            moved = shutil.copytree(vault(ada), tmp_path / "notes")
+            shutil.rmtree(vault(ada))
+        (moved / "Rent.md").write_text("Rent is 800.\n")
+        (moved / "Tea.md").unlink()
+        run(new, "folder", "add", moved)
+
+        wait_until(lambda: files_of(desk) == wanted | {"Rent.md": "Rent is 800.\n"})
+        wait_until((moved / "Tea.md").exists)
+        assert [each["path"] for each in folders(new)] == [str(moved)]
+        assert not new.api.get("/v1/conflicts")["items"]
 
 
 def test_two_vaults_of_one_name_get_different_sources():

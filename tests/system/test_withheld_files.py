@@ -91,12 +91,20 @@ def test_patterns_follow_a_folder_that_is_renamed_and_unshared(house):
     assert personal_items(ada) == {"Kin/May/Menu.md"}
 
 
-def test_a_restore_shares_no_file_that_was_withheld(house):
-    """The backup is older than the file and its pattern."""
-    ada, space = sharing(house, "*.log\n", {})
+@pytest.mark.parametrize("has_patterns", [True, False])
+def test_a_restore_shares_no_file_that_was_withheld(house, has_patterns):
+    """The backup is older than the file and its pattern, which may be the last."""
+    ada, space = sharing(house, "*.log\n" if has_patterns else "Law*\n", {})
     run(ada, "backup", house.folder / "backup")
-    ada.kill()
+    if has_patterns:
+        ada.kill()
     save(ada, {"family/Lawyer.md": "private lawyer\n"})
+    if not has_patterns:
+        wait_calm(ada)
+        run(ada, "sync")
+        (vault(ada) / ".fractalityignore").unlink()
+        wait_until(lambda: withheld(ada, space) == {"Lawyer.md"})
+        ada.kill()
     ada.home.rename(house.folder / "lost")
     words = "restore", house.folder / "backup", "--key-file"
     run(ada, *words, typed=house.words["ada"])

@@ -392,7 +392,8 @@ class FolderCycle:
         ignored = self._disk.ignored
         if not ignored.record.is_outdated:
             return
-        if self._disk.ignore.rules.has_patterns:
+        last = self._graph.ledger.last if self._graph.ledger else None
+        if self._disk.ignore.rules.has_patterns or (last and last.has_ignored):
             for path in self._graph.unknown(self._disk):
                 ignored.note(path)
         ignored.record.is_outdated, ignored.is_unsaved = False, True

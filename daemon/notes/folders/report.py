@@ -196,7 +196,8 @@ class NotesFolderReport(msgspec.Struct, frozen=True):
 
     @property
     def has_question(self) -> bool:
-        return bool(self.gone or self.erased) or self.cause == _HAS_WITHHELD[0]
+        is_asking = self.cause in (_HAS_WITHHELD[0], _BEHIND[0])
+        return bool(self.gone or self.erased) or is_asking
 
 
 def scan_report(

@@ -24,6 +24,7 @@ const BY_CODE: Partial<Record<string, readonly Remedy[]>> = {
   "attention.marker_stray.fix": ["unshare", "share"],
   "attention.no_device_left.fix": ["recover"],
   "attention.shared_missing.fix": ["unshare", "share"],
+  "notes_folder.behind.fix": ["stopWaiting"],
   "notes_folder.was_ignored.fix": ["syncIgnored"],
   "space.reader_unsent": ["discard"],
 };
@@ -40,6 +41,7 @@ export function Remedies({ entry }: { entry: AttentionDocument }) {
     readmit: () => follow({}),
     discard: () => follow({ force: true }),
     unshare: () => ask("POST /v1/spaces/unshare", { body: { path } }),
+    stopWaiting: () => ask("POST /v1/notes-folders/resume", { body: { path }, space }),
     syncIgnored: () =>
       ask("POST /v1/notes-folders/resume", { body: { path, sync_ignored: true }, space }),
   };

@@ -1164,6 +1164,7 @@ export const de: Texts = {
     readmit: { action: "Wieder aufnehmen", means: "Tu das nur, wenn du das Gerät noch hast. Es kann den Bereich dann wieder lesen." },
     discard: { action: "Ungesendete Änderungen verwerfen", means: "Dieses Gerät erhält eine neue Kopie des Bereichs. Exportiere zuerst, was du brauchst: Das lässt sich nicht rückgängig machen." },
     recover: { action: "Bereich zurückholen", means: "Deine Wiederherstellungsphrase" },
+    stopWaiting: { action: "Ohne Warten synchronisieren", means: "Tu das nur, wenn du kein anderes deiner Geräte einschalten kannst. Es geht kein Text verloren, aber es können Konflikte oder doppelte Notizen entstehen." },
     syncIgnored: { action: "Ignorierte Dateien teilen", means: "Alle Mitglieder können sie dann lesen. Einstellungen → Ordner nennt sie." },
   },
   settings: {

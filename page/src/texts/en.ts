@@ -1151,6 +1151,7 @@ export const en = {
     readmit: { action: "Let it back in", means: "Do this only if you still have the device. It can then read the space again." },
     discard: { action: "Discard unsent changes", means: "This device gets a new copy of the space. Export what you need first: this cannot be undone." },
     recover: { action: "Recover the space", means: "Your recovery phrase" },
+    stopWaiting: { action: "Sync without waiting", means: "Do this only if you cannot turn on another of your devices. No text is lost, but you may get conflicts or duplicate notes." },
     syncIgnored: { action: "Share ignored files", means: "All members can then read them. Settings → Folders lists them." },
   },
   settings: {

@@ -282,6 +282,8 @@ class FolderGraph:
             )
             self._in_owner(lambda replica: replica.write_store(write))
             ignored.is_unsaved = False
+        if self.ledger is not None:
+            self.ledger.note_ignored(has_ignored=bool(ignored.record.by_path))
 
     def unknown(self, disk: NotesDisk) -> set[str]:
         """Return the files that no node of the source has, not even in the trash.

@@ -32,6 +32,8 @@ class Frame(msgspec.Struct, frozen=True, array_like=True):
     time_ms: int
     inode: int
     """That of the notes folder itself."""
+    has_ignored: bool
+    """Whether the folder has files that are or were ignored."""
     vector: dict[DeviceId, int]
     """The store's envelopes, with the one that is to carry its unsealed changes."""
     elsewhere: dict[DeviceId, int]

@@ -49,6 +49,7 @@ class Ledger:
         self._find, self._in_owner, self._wall_ms = find, in_owner, wall_ms
         self.inode = 0
         """That of the notes folder itself."""
+        self._has_ignored = False
         self._file: LedgerFile | None = None
         """Set while the file agrees with the stored baseline."""
         self._unwritten: list[Frame] = []
@@ -79,6 +80,12 @@ class Ledger:
         if entries and self._file is not None:
             self._unwritten.append(self._frame(entries, replica))
 
+    def note_ignored(self, *, has_ignored: bool) -> None:
+        """Append a frame if the folder has got its first ignored file, or has none."""
+        if has_ignored != self._has_ignored and self._file is not None:
+            self._has_ignored = has_ignored
+            self.in_owner(lambda e: self._unwritten.append(self._frame({}, e)))
+
     def is_due(self) -> bool:
         """Whether it has to be compacted, scrubbed or written anew by `follow`."""
         if self._wall_ms() >= self._due_ms or self._room < 0:
@@ -90,6 +97,7 @@ class Ledger:
         file, now_ms = self._find(), self._wall_ms()
         self._erased_ms = self._in_owner(_erased_ms)
         found, is_whole = file.read()
+        self._has_ignored = found[-1].has_ignored if found else self._has_ignored
         own = self._in_owner(lambda replica: replica.identity.device)
         # The envelopes of a former device may be void, and their changes made anew.
         frames = found if found and found[-1].device == own else []
@@ -121,7 +129,8 @@ class Ledger:
         elsewhere = {e: min(count, vector.get(e, 0)) for e, count in held.items()}
         changed = {*replica.read_store(partial(changed_here, keys=entries))}
         records = [Record(key, each, key in changed) for key, each in entries.items()]
-        return Frame(own, self._wall_ms(), self.inode, vector, elsewhere, records)
+        folder = self.inode, self._has_ignored
+        return Frame(own, self._wall_ms(), *folder, vector, elsewhere, records)
 
 
 def _erased_ms(replica: Replica) -> int:
