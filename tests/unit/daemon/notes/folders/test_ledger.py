@@ -39,7 +39,7 @@ class Home:
         device.replica.start_backup(path, device.now_ms, key).result()
 
     def restore(self, **changes):
-        """Return the laptop's folder with the store of the backup; it is yet to sync."""
+        """Return the laptop with the backup as its store; it is yet to sync."""
         lost = self.laptop.device
         heir = Device(lost.home.with_name("heir"), 2, lost.now_ms)
         heir.home.mkdir()
