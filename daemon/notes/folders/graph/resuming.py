@@ -65,7 +65,9 @@ class Resumption:
         self._is_current = is_current
         self.entries: list[BaselineEntry] = []
         self.replaced: Final[dict[NodeKey, list[tuple[bytes, int]]]] = {}
-        """The texts that the daemon has written over, each with the time."""
+        """The texts that the daemon has written over, each with the time. For one that
+        was lost, it is the text of the backup, or empty.
+        """
         self.has_lost_texts = False
         """Whether an editor may have a text that only a lost store had."""
         self.undecided: Final[set[str]] = set()
@@ -150,12 +152,13 @@ class Resumption:
     ) -> None:
         for frame, record in history:
             entry = record.entry
-            if not (entry and entry.digest and entry.planned and is_note(entry.path)):
+            is_write = entry and entry.digest and entry.planned and entry.planned.digest
+            if not (entry and is_write and is_note(entry.path)):
                 continue
-            self.has_lost_texts |= entry.digest not in texts()
-            text = texts().get(entry.digest) or (stored and texts().get(stored.digest))
-            if text and entry.planned.digest:
-                self.replaced.setdefault(entry.node, []).append((text, frame.time_ms))
+            if (text := texts().get(entry.digest)) is None:
+                self.has_lost_texts = True
+                text = texts().get(stored.digest, b"") if stored else b""
+            self.replaced.setdefault(entry.node, []).append((text, frame.time_ms))
 
     def _has_had(
         self,

@@ -146,7 +146,7 @@ class StaleSaves:
         # Each line that is newer than the backup may have arrived after it was loaded.
         older = self._former(replica, read, LATE_MS)[:1]
         loaded = common_lines(held, b"\n".join((read.content, *older)))
-        if not is_blind_edit(read.content, held, loaded):
+        if not older or not is_blind_edit(read.content, held, loaded):
             return origin
         return SaveOrigin(held, _dropped(loaded, read.content, held, ()) or ())
 
