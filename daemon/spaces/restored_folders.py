@@ -135,7 +135,7 @@ class RestoredFolders:
     ) -> list[tuple[RunningSpace, NotesFolderReport, str | None]]:
         """Return the restored folders that are still shared, each with its new path."""
         found = [
-            (space, each, self._place_of(space, each))
+            (space, each, await self._place_of(space, each))
             for space, each in _restored_shared(self._person)
             if not _is_unshared(self._person, space, each)
         ]
@@ -152,11 +152,16 @@ class RestoredFolders:
                 raise ConflictError(message)
         return found
 
-    def _place_of(self, space: RunningSpace, folder: NotesFolderReport) -> str | None:
+    async def _place_of(
+        self, space: RunningSpace, folder: NotesFolderReport
+    ) -> str | None:
         inside = _in_vault(self._person, space, folder)
         if inside is None or folder.path in self._places:
             return self._places.get(folder.path, folder.path)
         vault, below = inside
+        is_inside = Path(vault.path) in Path(folder.path).parents
+        if is_inside and not vault.is_restored and await _is_original(space, folder):
+            return folder.path  # it may have been renamed since the record
         top = (
             self._places.get(vault.path, vault.path)
             if vault.is_restored
@@ -211,18 +216,23 @@ def _in_vault(
     return None if vault is None else (vault, Path(folder.path).relative_to(vault.path))
 
 
+async def _is_original(space: RunningSpace, folder: NotesFolderReport) -> bool:
+    """Whether the folder at a restored one's path is the one that the backup names."""
+    known = await space.notes_folders.marker_stamp(folder.path)
+    found = await asyncio.to_thread(marker_stamp, Path(folder.path))
+    return bool(known and found and is_same_marker(known, found))
+
+
 async def _may_sync(space: RunningSpace, folder: NotesFolderReport, to: Path) -> bool:
     """Whether `to` is the backup's original, or adds nothing to the shared space."""
     folders = space.notes_folders
-    known = await folders.marker_stamp(folder.path)
+    is_original = to == Path(folder.path) and await _is_original(space, folder)
 
     def look() -> bool:
         if not (files := files_to_share(to)):
             return True
         if not is_marked_for(to, space.space):  # it may have been unshared
             return False
-        found = marker_stamp(to) if to == Path(folder.path) else None
-        is_original = bool(known and found and is_same_marker(known, found))
         return is_original or are_known(folders.in_owner, folder.source, to, files)
 
     return await asyncio.to_thread(look)

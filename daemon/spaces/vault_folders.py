@@ -104,6 +104,8 @@ class VaultFolders:
             is_missing = folder.is_missing and (
                 not vault.is_missing if vault else folder.source in recorded_sources
             )
+            if space and vault and folder.is_restored and not vault.is_restored:
+                is_missing = not is_admitted(space)  # else `_place` looks for it
             if space and is_missing and (to := await self._find_renamed(space, folder)):
                 await self._relocate(space, folder, to, bool)
         ended = set[str]()
