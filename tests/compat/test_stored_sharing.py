@@ -6,6 +6,7 @@ import shutil
 import pytest
 
 from daemon.formats.folder_marker import MARKER_FILE
+from daemon.notes.folders.ledger.ledger_file import LEDGER_FOLDER
 from tests.compat.fixtures import Recorded, like
 from tests.compat.make_sharing import (
     AFTER_UNSHARING,
@@ -73,7 +74,8 @@ def on_disk(root):
         times = found.st_mtime_ns, found.st_ctime_ns
         return path.read_bytes(), found.st_ino, found.st_mode, times
 
-    return {e: described(e) if e.is_file() else None for e in root.rglob("*")}
+    paths = (each for each in root.rglob("*") if LEDGER_FOLDER not in each.parts)
+    return {each: described(each) if each.is_file() else None for each in paths}
 
 
 def problems(daemon):

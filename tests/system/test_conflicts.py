@@ -67,7 +67,7 @@ def test_a_picture_that_both_replaced_has_one_copy(tmp_path):
 
     def files():
         try:
-            one, two = ({e.name: e.read_text() for e in r.iterdir()} for r in roots)
+            one, two = ({e.name: e.read_text() for e in r.glob("[!.]*")} for r in roots)
         except FileNotFoundError:
             return {}
         return one if one == two else {}

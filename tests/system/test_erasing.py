@@ -44,7 +44,7 @@ def test_a_note_goes_with_its_file_and_what_only_it_had():
         assert erase(laptop, keys=["Bank"]) == concerned
 
         assert keys(laptop) == {"Other", "Ours", "ours.png"}
-        assert {each.name for each in vault.iterdir()} == {"Other.md", "ours.png"}
+        assert {each.name for each in vault.glob("[!.]*")} == {"Other.md", "ours.png"}
         assert in_home(laptop.home, SECRET) == set()
         wait_in_step(*both)
         assert desk.api.get("/v1/status")["pending_erasures"] == 2

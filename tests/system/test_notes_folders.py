@@ -13,6 +13,7 @@ from urllib.parse import urlencode
 
 import pytest
 
+from daemon.notes.folders.ledger.ledger_file import LEDGER_FOLDER
 from tests.support.daemons.command_line import CommandLine
 from tests.support.daemons.daemons import (
     Daemon,
@@ -51,11 +52,11 @@ def told(daemon: Daemon) -> Any:
 
 
 def read(folder: Path) -> dict[str, str]:
-    """Return the text of each file in a folder, hidden ones, too."""
+    """Return the text of each file in a folder, hidden ones too, but no ledger."""
     found = {}
     for path in folder.rglob("*"):
         with suppress(FileNotFoundError):
-            if path.is_file():
+            if path.is_file() and path.parent.name != LEDGER_FOLDER:
                 found[str(path.relative_to(folder))] = path.read_text()
     return found
 
@@ -111,7 +112,7 @@ def test_an_emptied_folder_is_no_deletion(daemon: Daemon, tmp_path: Path) -> Non
     before = read(notes)
 
     for are_deleted in (False, True):
-        for path in notes.iterdir():
+        for path in notes.glob("*.md"):
             path.unlink()
         wait_until(lambda: told(daemon)["gone"] == 12)
         assert daemon.api.space()["nodes"] == 12

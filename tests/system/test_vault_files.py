@@ -144,7 +144,7 @@ def test_an_imported_export_is_added_without_twins(folder: Path) -> None:
     with serving(folder / "other") as other:
         run(other, "import", str(out))
         graph, paint = shown(other), (out / "Buy paint.md").read_bytes()
-        files = sorted(out.glob("*.*"))
+        files = sorted(out.glob("[!.]*.*"))
         boat, oars = (node_path(key, "/body") for key in ("b-x7k2q", "o-x7k2q"))
         (out / "Boat.md").write_text((out / "Boat.md").read_text() + "Mended.\n")
         other.api.request("PUT", oars, content=b"Oars\nThree.\n")
@@ -156,7 +156,7 @@ def test_an_imported_export_is_added_without_twins(folder: Path) -> None:
         run(other, "sync")
         assert shown(other) == graph
         assert (out / "Buy paint.md").read_bytes() == paint
-        assert sorted(out.glob("*.*")) == files
+        assert sorted(out.glob("[!.]*.*")) == files
 
 
 def shown(daemon: Daemon) -> tuple[list[Any], list[Any]]:

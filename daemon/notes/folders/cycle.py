@@ -144,6 +144,8 @@ class FolderCycle:
         self.is_outside = deps.is_outside()
         self.is_behind, self._may_wait = False, True
         """Whether it waits for changes that its files have, and the store lacks."""
+        self.awaits_spaces = False
+        """Whether a missing file keeps it waiting for spaces that open or close."""
         self._retried_ms = 0
         self._touched: set[NodeKey] = set()
         """Nodes that may have changed, and must be reloaded."""
@@ -673,11 +675,12 @@ class FolderCycle:
         return max(0, min(waits) - passed_ms) if waits else None
 
     def _next_ms(self) -> int | None:
+        self.awaits_spaces = self._awaits_other_spaces()
         if self._disk.ignore.is_outdated():
             return ignore_file.SETTLED_MS
         if self.gone is not None:
             return None
-        if self._awaits_other_spaces():
+        if self.awaits_spaces:
             return _OTHER_SPACES_MS
         waits = [self._files.next_ms(), _WORKER_MS if self._transfers.pending else None]
         if not any(waits) and (self._touched or self._waiting or self._must_walk):

@@ -20,7 +20,7 @@ from daemon.notes.folders.editor_paths import NO_EDITOR_FILES, EditorChoice
 from daemon.notes.folders.graph.folder_graph import FolderGraph
 from daemon.notes.folders.in_owner import Answer, InOwner
 from daemon.notes.folders.kinds.file_bytes import FileBytes
-from daemon.notes.folders.ledger.ledger import Ledger
+from daemon.notes.folders.ledger.ledger import FolderLedger
 from daemon.notes.folders.ledger.ledger_file import LedgerFile
 from daemon.notes.folders.moved_files import OtherSpaces
 from daemon.notes.folders.notes_disk import NotesDisk
@@ -125,7 +125,7 @@ def kept_folder(
         progress.advance()
         return in_owner(task)
 
-    ledger = Ledger(find_ledger, counted, clocks.wall_ms)
+    ledger = FolderLedger(find_ledger, counted, clocks.wall_ms)
     graph = FolderGraph(
         counted, get_linker, number, folder, clocks.wall_ms, ledger=ledger
     )

@@ -166,15 +166,21 @@ class NotesFolders(RunningPart):
             each.scan = None
             self._scan(each)
 
-    async def scanned(self, most_ms: int, silent_ms: int) -> list[ScanReport]:
+    async def scanned(
+        self, most_ms: int, silent_ms: int, *, is_stop: bool = False
+    ) -> list[ScanReport]:
         """Wait up to `most_ms` for the requested scans to finish, and return their
         progress.
 
-        A folder that makes no progress for `silent_ms` is not waited for.
+        A folder that makes no progress for `silent_ms` is not waited for. Nor, at a
+        shutdown (`is_stop`), is one that waits for the spaces that close.
         """
         until_ms = self._clocks.awake_ms() + most_ms
         while True:
-            reports = [self._scanned(each, silent_ms) for each in self._used.values()]
+            reports = [
+                self._scanned(e, 0 if is_stop and _awaits_spaces(e) else silent_ms)
+                for e in self._used.values()
+            ]
             is_late = self._clocks.awake_ms() >= until_ms
             if is_late or not any(each.is_busy for each in reports):
                 return reports
@@ -701,6 +707,10 @@ class NotesFolders(RunningPart):
         """Run a task in the owner thread, and block until it returns."""
         asked = asyncio.run_coroutine_threadsafe(self._owner.run(task), self._loop)
         return asked.result()
+
+
+def _awaits_spaces(used: _Used) -> bool:
+    return used.kept is not None and used.kept.cycle.awaits_spaces
 
 
 async def _remove_status_note(folder: NotesFolder) -> None:

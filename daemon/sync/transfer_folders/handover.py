@@ -62,7 +62,9 @@ class Scanning(Protocol):
     def scan(self) -> None:
         """Start reading all changes saved in the notes folders so far."""
 
-    async def scanned(self, most_ms: int, silent_ms: int) -> Sequence[ScanReport]:
+    async def scanned(
+        self, most_ms: int, silent_ms: int, *, is_stop: bool = False
+    ) -> Sequence[ScanReport]:
         """Return each folder's scan progress once none is busy, or after `most_ms`."""
 
 
@@ -115,7 +117,7 @@ class Handover(msgspec.Struct, frozen=True):
         with suppress(StoreError):  # it has failed, or another device replaces this one
             while True:
                 # In turns, because a service manager may end this process early.
-                notes = await self.notes.scanned(STOP_MS, STOP_MS)
+                notes = await self.notes.scanned(STOP_MS, STOP_MS, is_stop=True)
                 await self._hand_over(STOP_MS, is_stop=True)
                 if not any(e.is_busy for e in notes) or self.awake_ms() >= until_ms:
                     break

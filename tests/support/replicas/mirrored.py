@@ -24,7 +24,7 @@ from daemon.attachments.described import file_metadata
 from daemon.notes.folders.cycle import CycleDeps, FolderCycle
 from daemon.notes.folders.disk.errors import ELSEWHERE, NameRefusedError
 from daemon.notes.folders.graph.folder_graph import FolderGraph
-from daemon.notes.folders.ledger.ledger import Ledger
+from daemon.notes.folders.ledger.ledger import FolderLedger
 from daemon.notes.folders.ledger.ledger_file import (
     LEDGER_FOLDER,
     LedgerFile,
@@ -183,7 +183,7 @@ class Mirrored:
         if self.jobs:
             self.jobs.clear()
         self.ledger_file = LedgerFile(ledger_path(settings, None, ()), bytes(32))
-        ledger = Ledger(lambda: self.ledger_file, self._in_owner, self._now_ms)
+        ledger = FolderLedger(lambda: self.ledger_file, self._in_owner, self._now_ms)
         graph = FolderGraph(
             self._in_owner,
             linker_of,

@@ -84,8 +84,8 @@ from daemon.notes.folders.graph.namesakes import Namesakes
 from daemon.notes.folders.graph.note_names import NewNames
 from daemon.notes.folders.graph.resuming import Resumption, is_behind
 from daemon.notes.folders.in_owner import InOwner, in_groups
-from daemon.notes.folders.ledger.frames import Frame
-from daemon.notes.folders.ledger.ledger import Ledger
+from daemon.notes.folders.ledger.frames import LedgerFrame
+from daemon.notes.folders.ledger.ledger import FolderLedger
 from daemon.notes.folders.note_paths import is_synced, item_at
 from daemon.notes.folders.notes_disk import NotesDisk
 from daemon.notes.folders.reconcile.actions import GiveItem
@@ -111,7 +111,7 @@ class FolderGraph:
         settings: NotesFolder,
         wall_ms: Callable[[], int],
         *,
-        ledger: Ledger | None = None,
+        ledger: FolderLedger | None = None,
     ) -> None:
         """`folder` is the number of the folder in the store."""
         self.ledger: Final = ledger
@@ -161,7 +161,7 @@ class FolderGraph:
             self.folders.write(set(), {})
             self._update(restores_missing=False)
 
-    def _resume(self, disk: NotesDisk, frames: Sequence[Frame]) -> None:
+    def _resume(self, disk: NotesDisk, frames: Sequence[LedgerFrame]) -> None:
         """Take the baseline from the ledger's `frames`. Without any, the folder is an
         outdated copy: its files and exports are paired with their nodes.
         """

@@ -35,7 +35,7 @@ from crdt.store.sources.replaced_contents import keep_replaced
 from daemon.notes.folders.editor_paths import is_settings
 from daemon.notes.folders.graph import first_meetings
 from daemon.notes.folders.graph.shown_notes import ShownNotes
-from daemon.notes.folders.ledger.ledger import Ledger
+from daemon.notes.folders.ledger.ledger import FolderLedger
 from daemon.notes.imports.changed_notes import SourceNotes
 from daemon.notes.links.linker import GetLinker
 from daemon.notes.links.placeholders import unneeded
@@ -50,7 +50,7 @@ class FolderSource:
         folder: int,
         settings: NotesFolder,
         wall_ms: Callable[[], int],
-        ledger: Ledger | None,
+        ledger: FolderLedger | None,
     ) -> None:
         """`folder` is the number of the folder in the store."""
         self.linker: Final = get_linker

@@ -18,7 +18,13 @@ from typing import Final
 
 from msgspec.structs import replace
 
-from crdt.graph.origin import former_items, item_in, item_tag
+from crdt.graph.origin import (
+    former_items,
+    has_outlived_erasure,
+    is_erased,
+    item_in,
+    item_tag,
+)
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import any_node
 from crdt.replica.replica import Replica
@@ -34,12 +40,17 @@ from daemon.notes.folders.disk.errors import NoteChangedError
 from daemon.notes.folders.graph.first_meetings import past_contents
 from daemon.notes.folders.graph.folder_source import FolderSource
 from daemon.notes.folders.in_owner import InOwner, in_groups
-from daemon.notes.folders.ledger.frames import Frame, History, common_part, histories
+from daemon.notes.folders.ledger.frames import (
+    LedgerFrame,
+    NodeRecords,
+    common_part,
+    histories,
+)
 from daemon.notes.folders.ledger.ledger import own_vector
 from daemon.notes.folders.notes_disk import NotesDisk
 
 
-def is_behind(frame: Frame, replica: Replica) -> bool:
+def is_behind(frame: LedgerFrame, replica: Replica) -> bool:
     """Whether a store lacks envelopes of a frame that other devices can give it."""
     vector = replica.vector
     for device, count in replica.roster.counted(frame.elsewhere).items():
@@ -48,6 +59,11 @@ def is_behind(frame: Frame, replica: Replica) -> bool:
         if vector.get(device, 0) < min(count, cut or 0):
             return True
     return False
+
+
+def _was_erased(replica: Replica, key: NodeKey) -> bool:
+    node = any_node(replica, key)
+    return node is not None and (is_erased(node) or has_outlived_erasure(node))
 
 
 class Resumption:
@@ -77,7 +93,9 @@ class Resumption:
         self.may_delete = False
         """Whether its missing files count as deleted."""
 
-    def find(self, frames: Sequence[Frame], stored: Iterable[BaselineEntry]) -> None:
+    def find(
+        self, frames: Sequence[LedgerFrame], stored: Iterable[BaselineEntry]
+    ) -> None:
         """Fill in the attributes; `stored` is the store's own baseline."""
         if not frames:
             return
@@ -116,7 +134,9 @@ class Resumption:
             found = []
             for each in notes:
                 wanted = {each.digest, (each.planned or each).digest} - {b""}
-                file = files.get(each.path, b"")
+                # An erased text must not get into the store again.
+                is_blank = _was_erased(replica, each.node)
+                file = b"" if is_blank else files.get(each.path, b"")
                 texts = {content_digest(file): file}
                 if not wanted <= texts.keys():
                     texts |= self._texts(replica, each.node)
@@ -127,7 +147,7 @@ class Resumption:
 
     def _common_entries(
         self,
-        known: Mapping[NodeKey, History],
+        known: Mapping[NodeKey, NodeRecords],
         stored: Mapping[NodeKey, BaselineEntry],
         replica: Replica,
     ) -> list[BaselineEntry]:
@@ -146,7 +166,7 @@ class Resumption:
 
     def _note_replaced(
         self,
-        history: History,
+        history: NodeRecords,
         texts: Callable[[], Mapping[bytes, bytes]],
         stored: BaselineEntry | None,
     ) -> None:

@@ -15,7 +15,7 @@ _MOST_RECORDS: Final = 100
 """The most records that compaction leaves of one node."""
 
 
-class Record(msgspec.Struct, frozen=True, array_like=True):
+class LedgerRecord(msgspec.Struct, frozen=True, array_like=True):
     """A new state of a file and its node."""
 
     key: NodeKey
@@ -25,7 +25,7 @@ class Record(msgspec.Struct, frozen=True, array_like=True):
     """Whether the frame's device has made the node's last change."""
 
 
-class Frame(msgspec.Struct, frozen=True, array_like=True):
+class LedgerFrame(msgspec.Struct, frozen=True, array_like=True):
     """The records of one commit, with the state of the store after it."""
 
     device: DeviceId
@@ -38,28 +38,28 @@ class Frame(msgspec.Struct, frozen=True, array_like=True):
     """The store's envelopes, with the one that is to carry its unsealed changes."""
     elsewhere: dict[DeviceId, int]
     """The part of `vector` that other devices have acknowledged."""
-    records: Sequence[Record]
+    records: Sequence[LedgerRecord]
 
 
-History: TypeAlias = list[tuple[Frame, Record]]
+NodeRecords: TypeAlias = list[tuple[LedgerFrame, LedgerRecord]]
 """The records of one node, oldest first."""
 
 
-def histories(frames: Iterable[Frame]) -> dict[NodeKey, History]:
-    found = defaultdict[NodeKey, History](list)
+def histories(frames: Iterable[LedgerFrame]) -> dict[NodeKey, NodeRecords]:
+    found = defaultdict[NodeKey, NodeRecords](list)
     for frame in frames:
         for record in frame.records:
             found[record.key].append((frame, record))
     return dict(found)
 
 
-def last_entries(frames: Iterable[Frame]) -> dict[NodeKey, BaselineEntry | None]:
+def last_entries(frames: Iterable[LedgerFrame]) -> dict[NodeKey, BaselineEntry | None]:
     return {each.key: each.entry for frame in frames for each in frame.records}
 
 
 def common_part(
-    history: History, held: VersionVector, has_had: Callable[[BaselineEntry], bool]
-) -> History:
+    history: NodeRecords, held: VersionVector, has_had: Callable[[BaselineEntry], bool]
+) -> NodeRecords:
     """Return the records before the first whose change a store lacks.
 
     `held` are the store's envelopes. Without all of a frame's, `has_had` says whether
@@ -87,14 +87,14 @@ def _is_same_file(before: BaselineEntry | None, after: BaselineEntry | None) -> 
 
 
 def compacted(
-    frames: Sequence[Frame], since_ms: int, erased: Container[NodeKey]
-) -> list[Frame]:
+    frames: Sequence[LedgerFrame], since_ms: int, erased: Container[NodeKey]
+) -> list[LedgerFrame]:
     """Drop the records that were superseded before a time, and all but the last of the
     `erased` nodes. The last frame stays, for its vectors.
     """
-    kept, counts, ended = list[Frame](), Counter[NodeKey](), set[NodeKey]()
+    kept, counts, ended = list[LedgerFrame](), Counter[NodeKey](), set[NodeKey]()
     for frame in reversed(frames):
-        is_old, records = frame.time_ms < since_ms, list[Record]()
+        is_old, records = frame.time_ms < since_ms, list[LedgerRecord]()
         for each in (e for e in frame.records if e.key not in ended):
             counts[each.key] += 1
             if is_old or each.key in erased or counts[each.key] == _MOST_RECORDS:

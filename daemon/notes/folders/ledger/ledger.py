@@ -19,7 +19,12 @@ from crdt.store.erasures import read_erased
 from crdt.store.sources.notes_folders import BaselineEntry
 from crdt.vectors import VersionVector, merged
 from daemon.notes.folders.in_owner import Answer, InOwner, in_groups
-from daemon.notes.folders.ledger.frames import Frame, Record, compacted, last_entries
+from daemon.notes.folders.ledger.frames import (
+    LedgerFrame,
+    LedgerRecord,
+    compacted,
+    last_entries,
+)
 from daemon.notes.folders.ledger.ledger_file import LedgerFile
 
 _DAY_MS: Final = 24 * 3_600_000
@@ -37,7 +42,7 @@ def own_vector(replica: Replica) -> dict[DeviceId, int]:
     return vector
 
 
-class Ledger:
+class FolderLedger:
     """The ledger of one folder. `note` runs in the owner thread; the rest block."""
 
     def __init__(
@@ -52,14 +57,14 @@ class Ledger:
         self._has_ignored = False
         self._file: LedgerFile | None = None
         """Set while the file agrees with the stored baseline."""
-        self._unwritten: list[Frame] = []
+        self._unwritten: list[LedgerFrame] = []
         self._due_ms = self._room = self._erased_ms = 0
 
-    def read(self) -> list[Frame]:
+    def read(self) -> list[LedgerFrame]:
         return self._find().read()[0]
 
     @cached_property
-    def last(self) -> Frame | None:
+    def last(self) -> LedgerFrame | None:
         """The last frame, as of the first use."""
         return next(reversed(self.read()), None)
 
@@ -123,14 +128,16 @@ class Ledger:
 
     def _frame(
         self, entries: Mapping[NodeKey, BaselineEntry | None], replica: Replica
-    ) -> Frame:
+    ) -> LedgerFrame:
         vector, own = own_vector(replica), replica.identity.device
         held: VersionVector = reduce(merged, replica.acknowledged.values(), {})
         elsewhere = {e: min(count, vector.get(e, 0)) for e, count in held.items()}
         changed = {*replica.read_store(partial(changed_here, keys=entries))}
-        records = [Record(key, each, key in changed) for key, each in entries.items()]
+        records = [
+            LedgerRecord(key, each, key in changed) for key, each in entries.items()
+        ]
         folder = self.inode, self._has_ignored
-        return Frame(own, self._wall_ms(), *folder, vector, elsewhere, records)
+        return LedgerFrame(own, self._wall_ms(), *folder, vector, elsewhere, records)
 
 
 def _erased_ms(replica: Replica) -> int:

@@ -12,12 +12,12 @@ import msgspec
 from crdt.errors import ForgedError
 from crdt.keys.crypto import derive, open_repeatable, seal_repeatably
 from crdt.store.sources.notes_folders import NotesFolder
-from daemon.notes.folders.ledger.frames import Frame
+from daemon.notes.folders.ledger.frames import LedgerFrame
 
 LEDGER_FOLDER: Final = ".fractality.nosync"
 """iCloud skips a name with this ending."""
 _LENGTH_BYTES: Final = 4
-_decode: Final = msgspec.msgpack.Decoder(Frame).decode
+_decode: Final = msgspec.msgpack.Decoder(LedgerFrame).decode
 
 
 def has_ledger(path: str | Path, mark: str) -> bool:
@@ -52,9 +52,9 @@ class LedgerFile:
         self._key = derive(person_secret, "ledger key")
         self._name = path.name.encode()
 
-    def read(self) -> tuple[list[Frame], bool]:
+    def read(self) -> tuple[list[LedgerFrame], bool]:
         """Return the frames up to the first damage, and whether the file is whole."""
-        frames, start = list[Frame](), 0
+        frames, start = list[LedgerFrame](), 0
         with suppress(OSError, ForgedError, msgspec.DecodeError):
             content = self._path.read_bytes()
             while start < len(content):
@@ -65,12 +65,12 @@ class LedgerFile:
             return frames, bool(frames)
         return frames, False
 
-    def append(self, frames: Iterable[Frame]) -> None:
+    def append(self, frames: Iterable[LedgerFrame]) -> None:
         with self._path.open("r+b") as file:  # frames alone would be no whole ledger
             file.seek(0, os.SEEK_END)
             file.write(self._sealed(frames))
 
-    def replace(self, frames: Iterable[Frame]) -> None:
+    def replace(self, frames: Iterable[LedgerFrame]) -> None:
         folder, temporary = self._path.parent, self._path.with_suffix(".tmp")
         folder.mkdir(mode=0o700, exist_ok=True)
         if not (folder / ".gitignore").exists():
@@ -83,7 +83,7 @@ class LedgerFile:
             with suppress(OSError):
                 each.unlink()
 
-    def _sealed(self, frames: Iterable[Frame]) -> bytes:
+    def _sealed(self, frames: Iterable[LedgerFrame]) -> bytes:
         plain = map(msgspec.msgpack.encode, frames)
         sealed = (seal_repeatably(self._key, each, self._name) for each in plain)
         return b"".join(len(each).to_bytes(_LENGTH_BYTES) + each for each in sealed)
