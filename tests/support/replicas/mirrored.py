@@ -20,7 +20,7 @@ from crdt.read_model.past.node_past import TRASH_MS
 from crdt.replica.replica import Replica
 from crdt.store.bodies import load_body
 from crdt.store.sources.notes_folders import FileMark, NotesFolder, write_notes_folder
-from daemon.attachments.described import file_metadata
+from daemon.attachments.described import file_metadata, hash_of
 from daemon.notes.folders.cycle import CycleDeps, FolderCycle
 from daemon.notes.folders.disk.errors import ELSEWHERE, NameRefusedError
 from daemon.notes.folders.graph.folder_graph import FolderGraph
@@ -120,7 +120,7 @@ class Bytes:
 
     def lacking(self, hashes):
         """Return the files that no device has."""
-        return set(hashes) - self.files.keys()
+        return {hash_of(each).hex() for each in hashes} - self.files.keys()
 
     def read(self, hash_: str) -> Iterator[bytes]:
         """Yield the first half of a file, and the second one if it can be had."""

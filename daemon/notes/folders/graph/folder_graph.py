@@ -156,8 +156,11 @@ class FolderGraph:
             self._resume(disk, self.ledger.read() if self.ledger else [])
         if self._settings.restores_missing:
             # Like formerly ignored files, these are written again unless renamed.
-            missing = (each for each in self.load() if not disk.mark(each.path))
-            self.save([replace(e, file=IGNORED, planned=None) for e in missing])
+            missing = [each for each in self.load() if not disk.mark(each.path)]
+            self.save(
+                [replace(e, file=IGNORED, planned=None) for e in missing if e.digest],
+                gone=[each.node for each in missing if not each.digest],
+            )
             self.folders.write(set(), {})
             self._update(restores_missing=False)
 

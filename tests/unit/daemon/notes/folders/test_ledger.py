@@ -197,6 +197,19 @@ def test_a_copy_merges_its_edits_and_deletes_nothing(home, is_saved):
     assert not new.conflicts()
 
 
+def test_a_copy_gets_an_attachment_whose_first_write_is_only_planned(home):
+    """Its record has no digest yet."""
+    laptop, desk = home.laptop, home.desk
+    desk.write("Map.png", "A map.")
+    exchange(laptop, desk)
+    copy = shutil.copytree(laptop.folder, laptop.folder.with_name("copy"))
+    (copy / "Map.png").unlink()
+
+    home.resumed(folder=copy)
+
+    assert (copy / "Map.png").read_text() == "A map."
+
+
 def test_a_file_that_is_older_than_its_record_reverts_nothing(home):
     """It has come from a backup of the files, without the ledger."""
     laptop, desk = home.laptop, home.desk
