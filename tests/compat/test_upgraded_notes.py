@@ -306,8 +306,8 @@ def test_old_twins_are_retired_and_the_space_is_offered(ending):
     )
 
 
-def test_a_backup_of_the_last_release_knows_its_own_vault(ending):
-    """A file that was deleted there since stays deleted. A fixture has only copies."""
+def test_a_backup_of_the_last_release_resumes_a_vault_without_a_ledger(ending):
+    """It is an outdated copy: an edit is a conflict, and a missing file returns."""
     house, old = ending.enter_context(household()), released(LAST_RELEASE)
     words = old.init(house.folder / "lost")
     lost = old.serve(ending, house.folder / "lost")
@@ -326,7 +326,8 @@ def test_a_backup_of_the_last_release_knows_its_own_vault(ending):
     run(new, "peers", "--add", f"127.0.0.1:{peer_port(desk)}")
     ask(new, "POST", "/v1/restore/resume", {"places": {}})
 
-    wanted = {"Diary.md": "Private.\n", "Roof.md": "450.\n"}
+    wanted = files | {"Roof.md": "400.\n450.\n"}
     wait_until(
         lambda: read_folder(root) == read_folder(house.folder / "there") == wanted
     )
+    assert "Roof.md, line 1" in run(new, "conflicts")
