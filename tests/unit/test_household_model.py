@@ -124,13 +124,18 @@ def test_an_undone_change_removes_nobody_elses(model, place):
     check(model, EDITED)
 
 
-def test_an_undone_change_does_not_keep_a_value_that_its_author_replaced(model):
-    """The last value is needed all the same."""
+@pytest.mark.parametrize("has_bystander", [False, True])
+def test_an_undone_change_does_not_keep_a_value_that_its_author_replaced(
+    model, has_bystander
+):
+    """The last value is needed all the same. A bystander has only left the line."""
     last = note(OTHER, TWO)
     model.hear("ada0", BASE, EDITED)
     model.hear("ada0", EDITED, last)
     model.hear("ada1", EDITED, BASE)
     model.hear("ada1", BASE, EDITED)
+    if has_bystander:
+        model.hear("bob1", EDITED, note(TWO, NEW), [conflict(NEW, ONE)])
 
     breaks("text: a line is lost", model, EDITED)
     check(model, last)

@@ -186,6 +186,7 @@ class History:
             is_unseen = opposed and all(map(last.is_apart_from, opposed))
             return not result if is_unseen else None
         typists = {e.computer for e in writers if line in e.added | e.removed}
+        typists -= {*filter(is_undone, typists)}
         if differing and typists <= {each.computer for each in differing}:
             return None  # the others have only left it as it came
         is_reverted = result == base and line in last.added | last.removed
