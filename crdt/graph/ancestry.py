@@ -1,14 +1,15 @@
-"""Records from which note of a shared space a personal note comes.
+"""Records from which node of a shared space a personal note or attachment comes.
 
 When a folder is unshared, its notes go on separately in both spaces. The record lets
-each of the person's computers find the note, and the last text that both had.
+each of the person's computers find the note, and the last text and path that both had.
 """
 
+from collections.abc import Sequence
 from typing import Annotated, Final
 
 import msgspec
 
-from crdt.graph.origin import PROGRAM
+from crdt.graph.origin import PROGRAM, item_tag
 from crdt.graph.records import Metadata, Node
 from crdt.ids import NodeKey
 
@@ -18,7 +19,7 @@ _TAG_DIGITS: Final = 12
 
 
 class Ancestry(msgspec.Struct, frozen=True, array_like=True):
-    """A note of a shared space, as it was when its folder was unshared."""
+    """A note or attachment of a shared space, as it was at the unsharing."""
 
     space: str
     key: NodeKey
@@ -26,11 +27,24 @@ class Ancestry(msgspec.Struct, frozen=True, array_like=True):
     """The id of the request to unshare."""
     versions: Annotated[list[str], msgspec.Meta(min_length=1)]
     """Hash prefixes of the note's file when unshared and before, newest first."""
+    item: str = ""
+    """Its path in the shared folder; empty if that was not recorded."""
+    former: list[str] = []
+    """The `item_tag` of the paths that it had before, the last one first."""
+
+    def is_renamed_by(self, item: str, former: Sequence[str]) -> bool:
+        """Whether another computer's path for the note, with its `former` ones, has a
+        rename that this record lacks.
+        """
+        if self.item in ("", item):
+            return False
+        is_later = item_tag(self.item) in former and len(former) > len(self.former)
+        return is_later or item_tag(item) not in self.former
 
 
-def version_tag(digest: bytes) -> str:
-    """Return the short name of a file with this SHA-256."""
-    return digest.hex()[:_TAG_DIGITS]
+def version_tag(digest: bytes | str) -> str:
+    """Return the short name of a file with this SHA-256, or its hexadecimal digits."""
+    return (digest if isinstance(digest, str) else digest.hex())[:_TAG_DIGITS]
 
 
 def ancestry_of(node: Node) -> Ancestry | None:

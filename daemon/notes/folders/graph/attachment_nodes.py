@@ -84,7 +84,7 @@ class AttachmentNodes:
     ) -> Iterator[Executable]:
         """Yield commands that write an attachment's description, time and mode."""
         item, entry = stored.item, stored.entry
-        own = as_dated(stored.digest, stored.mark.time_ns // 1_000_000)
+        own = stored.own | as_dated(stored.digest, stored.mark.time_ns // 1_000_000)
         own |= first_meetings.birth_marks(replica, self._settings, key, item)
         modes = NEW_FILE if entry is None else entry.modes
         own |= self._modes.marks(replica, key, stored.mode, modes)

@@ -47,7 +47,7 @@ class StoredAttachment(msgspec.Struct, frozen=True):
 
     path: str
     mark: FileMark
-    mode: int
+    mode: int | None
     file: DescribedFile
     item: str
     """The path within the source, used if a new node is created."""
@@ -55,6 +55,8 @@ class StoredAttachment(msgspec.Struct, frozen=True):
     node: NodeNow | None
     """The state of the file's node when the sync plan was made."""
     merged: MergedFile | None = None
+    own: Metadata = {}
+    """Internal metadata for the node of a new file."""
 
     @property
     def digest(self) -> bytes:

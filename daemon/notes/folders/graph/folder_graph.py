@@ -69,6 +69,7 @@ from daemon.notes.folders.graph.attachment_intake import AttachmentIntake
 from daemon.notes.folders.graph.attachment_nodes import AttachmentNodes
 from daemon.notes.folders.graph.departures import (
     Edit,
+    NewPath,
     Successors,
     departure_of,
     trashing,
@@ -179,6 +180,9 @@ class FolderGraph:
         for group in in_groups(entries):
             self.save(group, found.contents(group))
         self.intake.stale_saves.keep_replaced(found.replaced)
+        for group in in_groups([e for e in given if e.item != item_at(e.path)]):
+            if renamed := self._in_owner(partial(_renamed_while_unshared, group)):
+                self.rename(renamed)
         if not self._is_read_only():
             adopt_exported(self._in_owner, self._source, disk)
         files = disk.scan(is_synced).keys()
@@ -667,6 +671,22 @@ class FolderGraph:
         return NewNames(
             replica, self._source.notes(replica), self._source.shown, self.wall_ms
         )
+
+
+def _renamed_while_unshared(
+    entries: Sequence[BaselineEntry], replica: Replica
+) -> list[BaselineEntry]:
+    """Return entries with the items that their nodes get from their files' new paths.
+
+    A part of a path that a member has changed meanwhile stays.
+    """
+    renamed = list[BaselineEntry]()
+    for each in () if replica.is_read_only else entries:
+        node = visible_node(replica, each.node)
+        if node and (item := item_in(node.metadata)):
+            path = NewPath(each.item, item_at(each.path), with_folder=True)
+            renamed.append(replace(each, item=path.applied(item)))
+    return renamed
 
 
 def _versions(

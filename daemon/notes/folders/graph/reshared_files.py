@@ -8,14 +8,18 @@ from collections import Counter
 from collections.abc import Iterable, Mapping
 from functools import partial
 
+from msgspec.structs import replace
+
 from crdt.graph.ancestry import Ancestry, ancestry_of
 from crdt.graph.origin import is_erased, origin_of
 from crdt.read_model.graph_view import any_node
 from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import IGNORED, read_agreed
+from daemon.formats.markdown.notes import is_note
 from daemon.notes.folders.graph.first_meetings import past_contents
 from daemon.notes.folders.graph.old_copies import BasedFile
 from daemon.notes.folders.graph.unshared_files import based_on_ancestor
+from daemon.notes.folders.note_paths import item_at
 
 
 def personal_ancestries(
@@ -28,6 +32,7 @@ def personal_ancestries(
         entry.path.removeprefix(f"{path}/"): found
         for entry in replica.read_store(partial(read_agreed, folder=vault))
         if entry.path.startswith(f"{path}/") and entry.file != IGNORED
+        if is_note(entry.path)
         if (node := any_node(replica, entry.node)) and (found := ancestry_of(node))
         if found.space == space
     }
@@ -42,10 +47,16 @@ def sources_of(replica: Replica, ancestries: Iterable[Ancestry]) -> Counter[str]
 def shared_bases(
     replica: Replica, source: str, ancestries: Mapping[str, Ancestry]
 ) -> list[BasedFile]:
-    """Pair files that are shared again with their former nodes and merge bases."""
-    return [
-        based_on_ancestor(path, node, each, [*past_contents(replica, each.key)])
-        for path, each in ancestries.items()
-        if (node := any_node(replica, each.key)) and not is_erased(node)
-        if (origin := origin_of(node)) and origin.source == source
-    ]
+    """Pair files that are shared again with their former nodes and merge bases.
+
+    Each entry has the item of the unsharing, so a later rename of its file shows.
+    """
+    found = list[BasedFile]()
+    for path, each in ancestries.items():
+        node = any_node(replica, each.key)
+        origin = None if node is None or is_erased(node) else origin_of(node)
+        if node and origin and origin.source == source:
+            contents = [*past_contents(replica, each.key)]
+            entry, base = based_on_ancestor(path, node, each, contents)
+            found.append((replace(entry, item=each.item or item_at(path)), base))
+    return found

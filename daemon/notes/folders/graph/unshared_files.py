@@ -5,13 +5,14 @@ Rules of this file:
 1. The vault gets the text that was last synced with the space, as a note with an
    `Ancestry`. Any later change of the file is an ordinary change.
 2. A note that another computer has made is found by its ancestry, wherever it is now.
-   It gets the changes since the newest version that both computers had.
+   It gets the changes since the newest version that both computers had, and the later
+   of their paths. The same holds for an attachment.
 3. A file without such a version has no base. Its differences become conflicts.
 4. Every step can be repeated after a crash.
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import partial
 from itertools import dropwhile, islice
@@ -28,7 +29,14 @@ from crdt.graph.ancestry import (
     with_ancestry,
 )
 from crdt.graph.commands import PutBody, text_tag
-from crdt.graph.origin import became, is_erased, item_tag, with_former_items
+from crdt.graph.origin import (
+    became,
+    former_items,
+    is_erased,
+    item_in,
+    item_tag,
+    with_former_items,
+)
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.merging.text_merge import merge_texts
@@ -46,16 +54,21 @@ from crdt.store.sources.notes_folders import (
 from crdt.store.sources.replaced_contents import replaced_with_times
 from daemon.attachments.described import described_file
 from daemon.formats.markdown.notes import is_note, text_of
-from daemon.notes.folders.disk.errors import NameRefusedError, NoteChangedError
-from daemon.notes.folders.graph.departures import Edit
-from daemon.notes.folders.graph.file_contents import ReadNote
+from daemon.notes.folders.disk.errors import NoteChangedError
+from daemon.notes.folders.graph.departures import Edit, NewPath
+from daemon.notes.folders.graph.file_contents import ReadNote, StoredAttachment
 from daemon.notes.folders.graph.first_meetings import past_contents
 from daemon.notes.folders.graph.folder_graph import FolderGraph
 from daemon.notes.folders.graph.former_files import former_holders
 from daemon.notes.folders.graph.old_copies import BasedFile, based_file
 from daemon.notes.folders.graph.stale_saves import LATE_MS
+from daemon.notes.folders.graph.unshared_attachments import (
+    attachment_versions,
+    paired_attachment,
+    unchanged_entry,
+)
 from daemon.notes.folders.in_owner import InOwner, in_groups
-from daemon.notes.folders.note_paths import folded, item_at
+from daemon.notes.folders.note_paths import item_at
 from daemon.notes.folders.notes_disk import NotesDisk
 
 _MAX_OUTDATED: Final = 1_000
@@ -91,8 +104,9 @@ def outdated_versions(replica: Replica, source: str) -> list[str]:
 
 def _outdated_versions(replica: Replica, node: Node) -> Iterator[str]:
     if (file := described_file(node)) is not None:
-        hashes = [file.hash] * (node.deleted_ms is not None) + [*file.before]
-        digests = [bytes.fromhex(each) for each in hashes]
+        digests: Sequence[bytes | str] = [file.hash] * (node.deleted_ms is not None) + [
+            *file.before
+        ]
     elif node.deleted_ms is not None and became(node) is None:
         contents = islice(past_contents(replica, node.key), MAX_VERSIONS)
         digests = [*map(content_digest, contents)]
@@ -101,7 +115,7 @@ def _outdated_versions(replica: Replica, node: Node) -> Iterator[str]:
     yield from (_outdated_tag(node.key, each) for each in digests)
 
 
-def _outdated_tag(key: NodeKey, digest: bytes) -> str:
+def _outdated_tag(key: NodeKey, digest: bytes | str) -> str:
     return item_tag(key + version_tag(digest))
 
 
@@ -128,38 +142,35 @@ def take_over(
                 disk.remove(path, entry.digest if is_note(path) else entry.file)
                 del entries[path]
     notes = {path: each for path, each in entries.items() if is_note(path)}
-    attachments = [
-        _moved(disk, path, f"{folder.new_path}/{each.path}")
-        for path, each in entries.items()
-        if path not in notes
-    ]
-    versions = partial(_versions, folder)
-    inherited = [path for path, each in notes.items() if each.node in heirs]
-    new = {path: each for path, each in notes.items() if each.node not in heirs}
+    inherited = {path: e for path, e in entries.items() if e.node in heirs}
+    new = {path: each for path, each in entries.items() if each.node not in heirs}
     new_items = {*map(item_at, new)}
     written = {each.node: each for each in vault.load()}
-    for paths in in_groups(inherited):
-        based = [
-            _caught_up(vault, path, *heirs[notes[path].node], versions(notes[path]))
-            for path in paths
-        ]
+    paired = list[BaselineEntry]()
+    for paths in in_groups([*inherited]):
+        based = [_paired(vault, folder, e, inherited[e], heirs) for e in paths]
         vault.save_bases(based)
-        _make_room(vault, [each for each, _ in based if each.item in new_items])
+        paired += (each for each, _ in based)
         # A note that has left the folder has got a second file here meanwhile.
         for second in filter(None, (written.get(each.node) for each, _ in based)):
             with suppress(NoteChangedError):
-                disk.remove(second.path, second.digest)
+                proof = second.digest if is_note(second.path) else second.file
+                disk.remove(second.path, proof)
+    for group in in_groups(paired):
+        shared = [inherited[each.path] for each in group]
+        items = [_new_item(folder, each, *heirs[each.node]) for each in shared]
+        _rename(vault, group, items, new_items)
     present = {each.node for each in baseline}
     _follow_deletions(vault, folder, [heirs[e] for e in heirs.keys() - present])
     if outdated is not None:
-        # A note may have been made without an ancestry, and attachments have none.
-        others = [*new, *attachments]
-        paired = vault.pair_old_copies(disk, others, lambda at: versions(new[at]))
+        # A node may have been made without an ancestry.
+        vault.pair_old_copies(disk, new, lambda at: _versions(folder, new[at]))
         marks = {path: each.file for path, each in new.items()}
-        for path in paired | vault.erased(marks):
+        for path in {each.path for each in vault.load()} | vault.erased(marks):
             new.pop(path, None)
     left = _left_items(folder, notes, vault.wall_ms() - LATE_MS)
-    _add_notes(vault, folder, new, versions, left)
+    _add_attachments(vault, folder, {e: new[e] for e in new.keys() - notes.keys()})
+    _add_notes(vault, folder, {e: new[e] for e in new.keys() & notes.keys()}, left)
     for group in in_groups([each for each in vault.load() if each.path in notes]):
         _keep_replaced(vault, folder, {notes[e.path].node: e.node for e in group})
 
@@ -194,27 +205,64 @@ def _keep_replaced(
     vault.intake.stale_saves.keep_replaced(contents)
 
 
-def _make_room(vault: FolderGraph, entries: Sequence[BaselineEntry]) -> None:
-    """Name personal notes after their files, because other files here have their
-    present names. Those files would be merged into them.
+def _paired(
+    vault: FolderGraph,
+    folder: UnsharedFolder,
+    path: str,
+    entry: BaselineEntry,
+    heirs: Mapping[NodeKey, tuple[Node, Ancestry]],
+) -> BasedFile:
+    """Pair a file that has `entry` in the shared folder with its personal node."""
+    heir, ancestry = heirs[entry.node]
+    if is_note(path):
+        return _caught_up(vault, path, heir, ancestry, _versions(folder, entry))
+    shared = _shared_node(folder, entry.node)
+    return paired_attachment(path, heir, ancestry, shared, entry), None
+
+
+def _shared_node(folder: UnsharedFolder, key: NodeKey) -> Node | None:
+    return folder.in_owner(partial(any_node, key=key))
+
+
+def _former_items(folder: UnsharedFolder, entry: BaselineEntry) -> list[str]:
+    """Return the `item_tag` of each path that a shared file had before."""
+    if (node := _shared_node(folder, entry.node)) is None:
+        return []
+    former, tag = former_items(node.metadata), item_tag(entry.item)
+    is_outdated = item_in(node.metadata) != entry.item and tag in former
+    return former[former.index(tag) + 1 :] if is_outdated else former
+
+
+def _new_item(
+    folder: UnsharedFolder, entry: BaselineEntry, heir: Node, ancestry: Ancestry
+) -> str:
+    """Return a personal node's path, with a rename that only this computer has had."""
+    item = item_in(heir.metadata) or ""
+    if ancestry.item in ("", entry.item):
+        return item
+    if not ancestry.is_renamed_by(entry.item, _former_items(folder, entry)):
+        return item
+    before, after = (f"{folder.new_path}/{e}" for e in (ancestry.item, entry.item))
+    return NewPath(before, after, with_folder=True).applied(item)
+
+
+def _rename(
+    vault: FolderGraph,
+    entries: Sequence[BaselineEntry],
+    items: Sequence[str],
+    taken: Collection[str],
+) -> None:
+    """Give personal nodes their `items`. If another file here has `taken` one, the node
+    is named after its own file, or the other would be merged into it.
     """
-    for each in entries:
-        if vault.read(partial(visible_node, key=each.node)):
-            vault.rename([replace(each, item=item_at(each.path))])
-
-
-def _moved(disk: NotesDisk, path: str, to: str) -> str:
-    """Move a file unless another one is at `to`; return where it is."""
-    if folded(path) == folded(to):  # on some disks they are one file
-        return path
-    with suppress(NoteChangedError, NameRefusedError):
-        if (there := disk.mark(to)) is not None:
-            disk.remove(path, disk.sha256(to, there))
-            return to
-        if (mark := disk.mark(path)) is not None:
-            disk.move(path, to, mark)
-            return to
-    return path
+    renamed = [
+        replace(each, item=new)
+        for each, item in zip(entries, items, strict=True)
+        if (new := item_at(each.path) if item in taken else item) != each.item
+        if vault.read(partial(visible_node, key=each.node))
+    ]
+    if renamed:
+        vault.rename(renamed)
 
 
 def personal_heirs(
@@ -252,10 +300,28 @@ def _follow_deletions(
         return [PutBody(key, text_of(contents[0]).body, text_tag(text_of(base).body))]
 
     for node, ancestry in heirs:
+        if described_file(node) is not None:
+            _follow_deleted_attachment(vault, folder, node, ancestry)
+            continue
         edits = folder.in_owner(partial(last_edits, key=node.key, of=ancestry))
         if edits is not None:
             is_unedited = partial(_is_version, tag=ancestry.versions[0])
             vault.follow_deletion(node.key, is_unedited, *edits)
+
+
+def _follow_deleted_attachment(
+    vault: FolderGraph, folder: UnsharedFolder, heir: Node, ancestry: Ancestry
+) -> None:
+    """Trash a personal attachment whose version was deleted in the shared space, unless
+    it has been replaced or moved since.
+    """
+    shared, entry = _shared_node(folder, ancestry.key), unchanged_entry(heir, ancestry)
+    if entry is None or shared is None or shared.deleted_ms is None or became(shared):
+        return
+    is_seen = ancestry.versions[0] in attachment_versions(shared, entry)
+    is_in_place = entry.item == f"{folder.new_path}/{ancestry.item}"
+    if (is_seen or is_erased(shared)) and is_in_place and heir.deleted_ms is None:
+        vault.remove([entry], {heir.key: None})
 
 
 def _is_version(content: bytes, tag: str) -> bool:
@@ -319,15 +385,14 @@ def _add_notes(
     vault: FolderGraph,
     folder: UnsharedFolder,
     entries: Mapping[str, BaselineEntry],
-    versions: Callable[[BaselineEntry], list[bytes]],
     left_items: Mapping[NodeKey, Sequence[str]],
 ) -> None:
     def read_notes(paths: Sequence[str]) -> Iterator[ReadNote]:
         for path in paths:
             entry = entries[path]
-            if contents := versions(entry)[:MAX_VERSIONS]:
+            if contents := _versions(folder, entry)[:MAX_VERSIONS]:
                 tags = [_tag_of(each) for each in contents]
-                found = Ancestry(folder.space, entry.node, folder.request, tags)
+                found = _ancestry(folder, entry, tags)
                 mode = entry.modes.file if entry.modes else None
                 former = with_former_items(left_items.get(entry.node, ()))
                 own = {**with_ancestry(found), **former}
@@ -341,3 +406,36 @@ def _add_notes(
             vault.intake.take([*read_notes(paths)], paired=())
     finally:
         vault.expect((), entries)
+
+
+def _add_attachments(
+    vault: FolderGraph, folder: UnsharedFolder, entries: Mapping[str, BaselineEntry]
+) -> None:
+    def described(paths: Sequence[str]) -> Iterator[StoredAttachment]:
+        for path in paths:
+            entry = entries[path]
+            shared = _shared_node(folder, entry.node)
+            file = None if shared is None else described_file(shared)
+            if file and (tags := attachment_versions(shared, entry)):
+                yield StoredAttachment(
+                    path,
+                    entry.file,
+                    entry.modes.file if entry.modes else None,
+                    replace(file, before=(), version={}, base=None),
+                    item_at(path),
+                    entry=None,
+                    node=None,
+                    own=with_ancestry(_ancestry(folder, entry, tags)),
+                )
+
+    for paths in in_groups(sorted(entries)):
+        vault.attachments.take([*described(paths)])
+
+
+def _ancestry(
+    folder: UnsharedFolder, entry: BaselineEntry, versions: list[str]
+) -> Ancestry:
+    former = _former_items(folder, entry)
+    return Ancestry(
+        folder.space, entry.node, folder.request, versions, entry.item, former
+    )
