@@ -179,7 +179,7 @@ class LateChanges:
                 _end_departure(replica, key, self._person.personal.wall_ms())
                 continue
             move = Move(departure.time_ms, source, departure.target)
-            edit = edit_since(replica, now, departure.digest)
+            edit = edit_since(replica, now, departure)
             edit = edit and replace(edit, is_base_inferred=departure.is_stale)
             found.append(_Moved(move, departure, now, edit))
         return found
@@ -374,8 +374,13 @@ def _settle(
     def advance(store: Connection, _: object) -> None:
         for each in notes:
             if read_departure(store, each.key) == each.departure:
-                item, digest = each.now.item, each.now.digest
-                base = replace(each.departure, item=item, digest=digest, is_stale=False)
+                base = replace(
+                    each.departure,
+                    item=each.now.item,
+                    digest=each.now.digest,
+                    is_stale=False,
+                    content=None if each.key in settled else each.now.content,
+                )
                 write_departure(store, each.key, base, is_pending=False)
 
     replica.apply(commands, now_ms, UNDO_REQUEST, advance)

@@ -98,6 +98,33 @@ def test_dragging_a_note_out_says_that_members_keep_the_original(browser):
             )
 
 
+def test_a_note_that_is_dragged_out_while_a_member_types_stops_being_shared(browser):
+    """His keystrokes follow it, and he is told who has moved it."""
+    with household() as house:
+        ada, bob = house.first("ada"), house.first("bob")
+        save(ada, {"family/Roof.md": "roof\n", "own/Diary.md": "d\n"})
+        house.keep_vaults(ada, bob)
+        join_with_folder(ada, space := share(ada), bob)
+        wait_calm(ada, bob)
+        with signed_in(browser, ada.api) as page, signed_in(browser, bob.api) as other:
+            other.get_by_role("main").get_by_role("link", name="Roof").click()
+            text = other.get_by_role("textbox", name="Text")
+            text.click()
+            other.keyboard.press("Control+End")
+            page.get_by_role("button", name="family Shared").click()
+            page.get_by_role("banner").get_by_role("link", name="Roof").drag_to(
+                page.locator('[data-path="notes/own"]')
+            )
+            other.keyboard.type("The tiles are loose", delay=60)
+            press(page, "Move")
+            other.keyboard.type(" above the kitchen and above the hall.", delay=60)
+
+            wait_until(lambda: files_of(ada, "family") == files_of(bob, "family") == {})
+            assert files_of(ada, "own")["Roof.md"].startswith("roof\nThe tiles are")
+            expect(other.get_by_role("main")).to_contain_text("Ada moved it out")
+            check(other, "moved-out")
+
+
 def test_a_folder_is_unshared_after_a_question(browser):
     """Its files become personal notes."""
     with household() as house:

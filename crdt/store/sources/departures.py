@@ -45,6 +45,10 @@ class Departure(msgspec.Struct, frozen=True, array_like=True):
     """If the note left because its folder was shared: the path of that folder."""
     is_stale: bool = False
     """Whether `digest` is the inferred base of a stale save, which the file had."""
+    content: bytes | None = None
+    """The file of `digest`, if the note has changed since. The history cannot stand in:
+    it lacks the texts within a run of typing.
+    """
 
 
 def read_pending(connection: apsw.Connection) -> dict[NodeKey, Departure]:
@@ -81,10 +85,10 @@ def forget_departure(connection: apsw.Connection, key: NodeKey) -> None:
 def end_departure(
     connection: apsw.Connection, key: NodeKey, *, is_erased: bool
 ) -> None:
-    """Forget a departure. If its note `is_erased`, keep it without the digest."""
+    """Forget a departure. If its note `is_erased`, keep it without the text."""
     pending = _read(connection, _PENDING + key)
     if is_erased and (found := pending or read_departure(connection, key)):
-        blank = msgspec.structs.replace(found, digest=b"")
+        blank = msgspec.structs.replace(found, digest=b"", content=None)
         write_departure(connection, key, blank, is_pending=pending is not None)
     else:
         forget_departure(connection, key)

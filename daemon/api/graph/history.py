@@ -61,6 +61,8 @@ class TrashedDocument(msgspec.Struct, frozen=True):
 
     node: shapes.NodeDocument
     body: str
+    is_moved_out: bool
+    """Whether a member has moved it out of this shared space."""
 
 
 class ChangeDocument(msgspec.Struct, frozen=True):
@@ -337,7 +339,8 @@ async def get_trashed(call: Call) -> web.Response:
     node, body = await call.service.read(
         lambda reader: reader.trashed(call.path["key"])
     )
-    return json_response(TrashedDocument(document(call, node), body))
+    is_moved_out = call.service.is_shared and moved_to(node) is not None
+    return json_response(TrashedDocument(document(call, node), body, is_moved_out))
 
 
 @route("GET /v1/undo", "Get what an undo would do", {200: UndoDocument}, phones=True)

@@ -13,6 +13,7 @@ import { attempt } from "../shell/notice.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { addressIn, addressTo, go, goIn, type ScreenProps } from "../shell/route.ts";
 import { texts } from "../texts/texts.ts";
+import { movedOutText } from "../thought/moved_out.ts";
 import { Alive } from "./alive.tsx";
 
 const words = texts.trash;
@@ -56,7 +57,7 @@ function Trashed({ of: { space, key } }: { of: NodeRef }) {
                 <a href={addressIn(movedTo.id, "home")}>{words.openSpace}</a>
               </p>
             ) : (
-              <p>{words.isDeleted}</p>
+              <p>{movedOutText(space, value) || words.isDeleted}</p>
             )}
             {canEdit(space) && (
               <div class="notes-ways">

@@ -4,8 +4,8 @@ import { useContext, useEffect, useState } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
 import type { Problem } from "../api/client.ts";
 import type { DeviceDocument } from "../api/schema.ts";
-import type { VaultNode } from "../api/space.ts";
-import { useAnswer, useNode } from "../api/use_answer.ts";
+import type { NodeRef, VaultNode } from "../api/space.ts";
+import { changesNodes, useAnswer, useNode } from "../api/use_answer.ts";
 import { ConflictBanner } from "../conflicts/banner.tsx";
 import type { OpenEditor } from "../editor/editor.ts";
 import { useNoteInstead } from "../links/placeholders.ts";
@@ -25,6 +25,7 @@ import { Meaning } from "../editor/meaning.tsx";
 import { usePrinter } from "../editor/open_note.ts";
 import { FromCircles, Panel, PanelSwitch } from "./panel.tsx";
 import { panel } from "./panel_state.ts";
+import { movedOutText } from "./moved_out.ts";
 import { whereOf } from "./past.tsx";
 import { Text } from "../editor/text.tsx";
 import { canEdit, pathInVault } from "../api/spaces.ts";
@@ -46,7 +47,7 @@ export function Thought({ space, names: [key = "", at = ""] }: ScreenProps) {
   }
   if (node === null || problem?.status === 404) {
     const isAway = problem === null || problem.status === 0; // `NoticeLine` says so
-    return isAway ? null : <Gone problem={problem} />;
+    return isAway ? null : <Gone of={{ space, key }} problem={problem} />;
   }
   return (
     <Sheet
@@ -78,11 +79,13 @@ export function Thought({ space, names: [key = "", at = ""] }: ScreenProps) {
 }
 
 /** Stands in place of a thought that the daemon does not show. */
-function Gone({ problem: { status, message } }: { problem: Problem }) {
+function Gone({ of: { space, key }, problem: { status, message } }: { of: NodeRef; problem: Problem }) {
+  const { value: trashed } = useAnswer("GET /v1/trash/{key}", { space, path: { key } }, changesNodes(key));
+  const movedOut = movedOutText(space, trashed);
   useEffect(() => void takeWrittenAhead(), []); // no editor will take it
   return status === 404 ? (
-    <Sheet title={texts.thought.gone}>
-      <p class="soft">{texts.thought.goneWhy}</p>
+    <Sheet title={movedOut ? texts.trash.movedOut : texts.thought.gone}>
+      <p class="soft">{movedOut || texts.thought.goneWhy}</p>
       <p>
         <a href={addressTo("trash")}>{texts.alive.kinds.trash.name}</a>
       </p>

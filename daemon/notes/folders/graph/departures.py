@@ -38,12 +38,13 @@ from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.replica.replica import Replica
 from crdt.store.devices import OWN_DEVICE, device_ids
 from crdt.store.sources.departures import Departure
-from crdt.store.sources.notes_folders import BaselineEntry, content_digest
+from crdt.store.sources.notes_folders import content_digest
 from daemon.attachments.described import described_file
 from daemon.formats.markdown.notes import is_note
 from daemon.formats.tar import ArchivedFile
-from daemon.notes.folders.graph.first_meetings import past_contents, past_versions
+from daemon.notes.folders.graph.first_meetings import past_contents, timed_versions
 from daemon.notes.folders.graph.note_names import NewNames
+from daemon.notes.folders.graph.old_copies import BasedFile
 from daemon.notes.folders.graph.shown_notes import ShownNotes
 from daemon.notes.imports.changed_notes import SourceNotes
 from daemon.notes.links.linker import Linker
@@ -104,13 +105,15 @@ def version_of(replica: Replica, key: NodeKey) -> NoteVersion | None:
 
 
 def departure_of(
-    now: NoteVersion, now_ms: int, older: BaselineEntry | None = None
+    now: NoteVersion, now_ms: int, older: BasedFile | None = None
 ) -> Departure:
     """Return the departure of a note whose successor gets its present version, or that
     of an `older` file.
     """
-    digest = b"" if is_erased_unaware(now.node) else (older or now).digest
-    return Departure(incarnations(now.node), now_ms, now.item, digest)
+    digest, content = (older[0].digest, older[1]) if older else (now.digest, None)
+    if is_erased_unaware(now.node):
+        digest, content = b"", None
+    return Departure(incarnations(now.node), now_ms, now.item, digest, content=content)
 
 
 def present_node(replica: Replica, note: NoteRef) -> Node | None:
@@ -125,18 +128,31 @@ def present_node(replica: Replica, note: NoteRef) -> Node | None:
     return node if node and node.deleted_ms is None else None
 
 
-def edit_since(replica: Replica, now: NoteVersion, digest: bytes) -> Edit | None:
-    """Return how a note has changed since a version; None if its history lacks that."""
-    numbers = set[int]()
-    for content, device in (
-        past_versions(replica, now.node.key) if now.content is not None else ()
-    ):
-        numbers.add(device)
-        if content_digest(content) == digest:
-            ids = replica.read_store(device_ids)
-            others = (ids.get(each) for each in sorted(numbers - {OWN_DEVICE}))
-            return Edit(content, now.content or b"", [*filter(None, others)])
-    return None
+def edit_since(replica: Replica, now: NoteVersion, departure: Departure) -> Edit | None:
+    """Return how a note has changed since the version that its successor has got; None
+    if that is unknown.
+    """
+    if now.content is None:
+        return None
+    changes = list[tuple[int, int]]()
+    for base, device, time_ms in timed_versions(replica, now.node.key):
+        changes.append((device, time_ms))
+        if content_digest(base) == departure.digest:
+            return Edit(base, now.content, _editors(replica, changes))
+    if departure.content is None:
+        return None
+    # The base lies within the last run of typing that began before the move.
+    later = [each for each in changes if each[1] >= departure.time_ms]
+    earlier = [each for each in changes[1:] if each[1] < departure.time_ms]
+    return Edit(departure.content, now.content, _editors(replica, later + earlier[:1]))
+
+
+def _editors(replica: Replica, changes: Sequence[tuple[int, int]]) -> list[DeviceId]:
+    """Return the other devices among some changes, each a (device number, time)."""
+    numbers = {device for device, _ in changes}
+    ids = replica.read_store(device_ids)
+    others = (ids.get(each) for each in sorted(numbers - {OWN_DEVICE}))
+    return [*filter(None, others)]
 
 
 def with_known_lines(

@@ -266,7 +266,7 @@ def past_contents(replica: Replica, key: NodeKey) -> Iterator[bytes]:
 
 def past_versions(replica: Replica, key: NodeKey) -> Iterator[tuple[bytes, int]]:
     """Yield each of the `past_contents` with the device that replaced it, by number."""
-    return ((content, device) for content, device, _ in _replaced(replica, key))
+    return ((content, device) for content, device, _ in timed_versions(replica, key))
 
 
 def overwritten_contents(
@@ -278,7 +278,7 @@ def overwritten_contents(
     key = replica.read_store(partial(item_key, source=source, item=item))
     if key is None or (node := any_node(replica, key)) is None:
         return []
-    former = [*islice(_replaced(replica, key), 1, 1 + _MAX_OVERWRITTEN)]
+    former = [*islice(timed_versions(replica, key), 1, 1 + _MAX_OVERWRITTEN)]
     return [
         (content, time_ms)
         for content, device, time_ms in reversed(former)
@@ -287,7 +287,7 @@ def overwritten_contents(
     ]
 
 
-def _replaced(replica: Replica, key: NodeKey) -> Iterator[tuple[bytes, int, int]]:
+def timed_versions(replica: Replica, key: NodeKey) -> Iterator[tuple[bytes, int, int]]:
     """Yield a note's contents, newest first, with who replaced each one and when."""
     if (node := any_node(replica, key)) is None:
         return

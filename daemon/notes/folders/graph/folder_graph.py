@@ -513,10 +513,11 @@ class FolderGraph:
                 said = SaidItem(source=self._source.name, item=each.item)
                 if (to := moved[key]) and (version := version_of(replica, key)):
                     is_same = now is not None and not is_changed
+                    older = (
+                        None if is_same else (each, self._source.content(replica, each))
+                    )
                     departure = departures[key] = replace(
-                        departure_of(
-                            version, self.wall_ms(), None if is_same else each
-                        ),
+                        departure_of(version, self.wall_ms(), older),
                         item=each.item,
                         destination=to,
                         is_stale=key in stale,
