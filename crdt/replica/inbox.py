@@ -247,7 +247,7 @@ class Inbox:
                     self._merge(each, batch)
                     deleted = real_deletions(batch, batch.deletions[first:])
                     if deleted and self._is_own(each.member.device):
-                        deleted = without_moved(batch, deleted)
+                        deleted = without_moved(deleted)
                     if deleted:
                         deletions.append((each.member.device, deleted))
                         self._check_deletions(each, batch, deletions)

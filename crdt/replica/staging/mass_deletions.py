@@ -42,6 +42,8 @@ class Deletion(msgspec.Struct, frozen=True):
 
     time_ms: int
     key: NodeKey
+    is_moved: bool = False
+    """Whether the device says that it has moved the node to another space."""
 
 
 class HeldDeletion(msgspec.Struct, frozen=True, array_like=True):
@@ -53,6 +55,8 @@ class HeldDeletion(msgspec.Struct, frozen=True, array_like=True):
     """How many nodes there were before the deletions."""
     since_ms: int
     """The earliest possible time of the first deletion."""
+    are_moved: bool = False
+    """Whether the device says of all of them that they went to another space."""
 
 
 class _Question(msgspec.Struct, frozen=True, array_like=True):
@@ -126,7 +130,8 @@ class MassDeletions:
         everything = visible + most
         if most < AT_LEAST or most * SHARE <= everything:
             return None
-        return HeldDeletion(most, everything, first_ms - WITHIN_MS)
+        are_moved = all(each.is_moved for each in (*known, *deletions))
+        return HeldDeletion(most, everything, first_ms - WITHIN_MS, are_moved)
 
     def hold(self, device: DeviceId, sequence: int, deletion: HeldDeletion) -> None:
         """Record that a device's envelopes from `sequence` on await confirmation."""
@@ -224,12 +229,13 @@ class MassDeletions:
         not among them.
         """
         rows = self._connection.execute(
-            "SELECT deleted_ms, key FROM node WHERE state = ?1 AND updated_ms >= ?2"
+            "SELECT deleted_ms, key, instr(coalesce(metadata, ''), ?5) FROM node"
+            " WHERE state = ?1 AND updated_ms >= ?2"
             f" AND deleted_ms >= ?2 AND changed_by = ?3 AND {DELETED_BY_SOMEBODY}"
             " AND (?4 OR instr(coalesce(metadata, ''), ?5) = 0) ORDER BY deleted_ms",
             (TRASHED, since_ms, number, not self._is_own(device), f'"{MOVED}":'),
         )
-        found = (Deletion(time_ms, NodeKey(key)) for time_ms, key in rows)
+        found = (Deletion(ms, NodeKey(key), bool(moved)) for ms, key, moved in rows)
         return deque(found, maxlen=_MAX_KNOWN)
 
 

@@ -10,6 +10,8 @@ from collections import Counter
 from collections.abc import Iterable
 from itertools import chain
 
+from msgspec.structs import replace
+
 from crdt.graph.origin import is_erased, is_made_for_link, is_marked, moved_to
 from crdt.graph.records import Node
 from crdt.read_model.past.node_past import fields_of, write_deleted
@@ -24,16 +26,24 @@ def real_deletions(batch: WriteBatch, trashed: Iterable[Deletion]) -> list[Delet
     lists them.
     """
     once = {each.key: each for each in trashed}
-    return [each for each in once.values() if _is_deleted(batch, each)]
+    return [
+        replace(each, is_moved=_is_moved(batch, each))
+        for each in once.values()
+        if _is_deleted(batch, each)
+    ]
 
 
-def without_moved(batch: WriteBatch, deleted: Iterable[Deletion]) -> list[Deletion]:
+def without_moved(deleted: Iterable[Deletion]) -> list[Deletion]:
     """Return the deletions of an own device, except moves to other spaces.
 
     A move cannot be verified here, so those nodes stay listed in the trash.
     """
-    nodes = ((each, batch.node(batch.index.keys.number(each.key))) for each in deleted)
-    return [each for each, node in nodes if not node or moved_to(node) is None]
+    return [each for each in deleted if not each.is_moved]
+
+
+def _is_moved(batch: WriteBatch, deletion: Deletion) -> bool:
+    node = batch.node(batch.index.keys.number(deletion.key))
+    return node is not None and moved_to(node) is not None
 
 
 def _is_deleted(batch: WriteBatch, deletion: Deletion) -> bool:

@@ -164,6 +164,8 @@ class HeldDocument(msgspec.Struct, frozen=True):
     """The number of nodes in the graph before the deletion."""
     member: str | None
     """In a shared space, whose device it is."""
+    are_moved: bool
+    """Whether it says that it has moved them all to another space."""
 
 
 class HeldList(msgspec.Struct, frozen=True):
@@ -193,6 +195,7 @@ async def get_deletions(call: Call) -> web.Response:
             held.nodes,
             held.all_nodes,
             view.member_name(device),
+            held.are_moved,
         )
         for device, held in view.holding.held_deletions.items()
         if (member := view.member(device)) is not None

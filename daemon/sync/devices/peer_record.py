@@ -360,7 +360,7 @@ class PeerRecord(msgspec.Struct, eq=False):
             found.append(Misbehaved())
         if member.device in here.held_deletions:
             held = here.held_deletions[member.device]
-            found.append(MassDeletion(held.nodes, held.all_nodes))
+            found.append(MassDeletion(held.nodes, held.all_nodes, held.are_moved))
         if self.held_back > self.vector.get(here.device, 0):
             found.append(HeldBack())
         return found

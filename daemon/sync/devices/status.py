@@ -80,6 +80,7 @@ class MassDeletion(msgspec.Struct, frozen=True):
 
     nodes: int
     all_nodes: int
+    are_moved: bool = False
 
 
 class HeldBack(msgspec.Struct, frozen=True):

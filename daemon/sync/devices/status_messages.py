@@ -158,14 +158,9 @@ def _of_strange_changes(
                     " control it: 'fractality revoke' removes it.",
                 ),
             )
-        case MassDeletion(nodes=nodes, all_nodes=all_nodes):
+        case MassDeletion():
             return (
-                Message(
-                    "sync.mass_deletion",
-                    "it deleted {count:,} of {total:,} notes at once; here they stay",
-                    count=nodes,
-                    total=all_nodes,
-                ),
+                _mass_deletion(trouble),
                 Message(
                     "sync.mass_deletion.fix",
                     "Confirm or reject the deletion: fractality deletions",
@@ -363,4 +358,20 @@ def explain_dispute(removers: str) -> tuple[str, str]:
             " fractality revoke NAME --phrase",
             names=removers,
         ),
+    )
+
+
+def _mass_deletion(held: MassDeletion) -> Message:
+    if held.are_moved:
+        return Message(
+            "sync.mass_move",
+            "it moved {count:,} of {total:,} notes out at once; here they stay",
+            count=held.nodes,
+            total=held.all_nodes,
+        )
+    return Message(
+        "sync.mass_deletion",
+        "it deleted {count:,} of {total:,} notes at once; here they stay",
+        count=held.nodes,
+        total=held.all_nodes,
     )

@@ -11,7 +11,7 @@ export function Deletions({ held, onAnswer }: { held: readonly (HeldDocument & {
   const { deletion } = texts.devices;
   return (
     <>
-      {held.map(({ space, device, name, nodes, all_nodes: all }) => {
+      {held.map(({ space, device, name, nodes, all_nodes: all, are_moved: areMoved }) => {
         const answer = async (keep: boolean) => {
           await ask("POST /v1/deletions/{id}", { space, path: { id: device }, body: { keep } });
           tell(keep ? deletion.kept : deletion.accepted);
@@ -19,7 +19,7 @@ export function Deletions({ held, onAnswer }: { held: readonly (HeldDocument & {
         };
         return (
           <section key={device} class="deletion" role="alert">
-            <h2>{deletion.title(name, figure(nodes), figure(all))}<SharedSign node={{ space }} /></h2>
+            <h2>{(areMoved ? deletion.movedTitle : deletion.title)(name, figure(nodes), figure(all))}<SharedSign node={{ space }} /></h2>
             <p class="soft">{deletion.safe}</p>
             <p class="device-ways">
               <Button kind="main" onClick={() => answer(true)}>

@@ -597,6 +597,7 @@ export const de: Texts = {
     },
     deletion: {
       title: (name, nodes, all) => `„${name}“ hat ${nodes} von ${all} Notizen auf einmal gelöscht.`,
+      movedTitle: (name, nodes, all) => `„${name}“ hat ${nodes} von ${all} Notizen auf einmal aus dem Bereich verschoben.`,
       safe: "Auf diesem Gerät sind sie noch vorhanden. War das Absicht?",
       keep: "Nein, überall behalten",
       accept: "Ja, auch hier löschen",
@@ -3240,6 +3241,7 @@ export const messages: MessageTable = {
   "sync.key_missing_there.fix": "Es bekommt ihn, sobald ein Gerät mit ihm verbunden ist, das ihn geben darf.",
   "sync.mass_deletion": "es hat {count:,} von {total:,} Notizen auf einmal gelöscht; hier bleiben sie",
   "sync.mass_deletion.fix": "Bestätige die Löschung oder lehne sie ab.",
+  "sync.mass_move": "es hat {count:,} von {total:,} Notizen auf einmal aus dem Bereich verschoben; hier bleiben sie",
   "sync.not_relayed_yet": "es hat Änderungen, die das Relay „{relay}“ noch nicht gebracht hat",
   "sync.not_relayed_yet.fix": "Wenn das so bleibt, ruf auf dem anderen Gerät „fractality sync“ auf.",
   "sync.paused_here": "auf diesem Gerät pausiert",

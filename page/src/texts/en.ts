@@ -596,6 +596,7 @@ export const en = {
     },
     deletion: {
       title: (name: string, nodes: string, all: string) => `${name} deleted ${nodes} of ${all} notes at once.`,
+      movedTitle: (name: string, nodes: string, all: string) => `${name} moved ${nodes} of ${all} notes out at once.`,
       safe: "They are still on this device. Was that intended?",
       keep: "No, keep them everywhere",
       accept: "Yes, delete them here, too",

@@ -136,7 +136,8 @@ def _list_deletions(session: Session, items: list[Document]) -> None:
         return
     for item in items:
         name, nodes = item["name"], f"{item['nodes']:,} of {item['all_nodes']:,} notes"
-        click.echo(f"{safe_line(name)} deleted {nodes}.")
+        act = f"moved {nodes} out" if item["are_moved"] else f"deleted {nodes}"
+        click.echo(f"{safe_line(name)} {act}.")
         command = command_line("deletions", name, options="--keep")
         hint(f"To keep them: {command} (or --delete)")
     if not items:

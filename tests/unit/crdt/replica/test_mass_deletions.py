@@ -443,3 +443,21 @@ def test_moves_out_of_a_shared_space_are_held_only_for_other_members(is_own) -> 
         give(there, here)
 
         assert bool(here.replica.state.held_deletions) != is_own
+
+
+@pytest.mark.parametrize("deleted", [0, 1])
+def test_a_question_speaks_of_moves_only_if_nothing_was_deleted(deleted) -> None:
+    """One real deletion among them makes it a mass deletion."""
+    with members(Role.WRITER, Role.WRITER) as (_, here, there):
+        nodes = [PutNode(f"n{number}", "a") for number in range(NODES)]
+        here.replica.apply(nodes, here.now_ms)
+        settle((here, there))
+        delete(there, 0, deleted)
+        moves = [TrashMoved(f"n{number}", "") for number in range(1, NODES)]
+        there.replica.apply(moves, there.now_ms)
+        there.replica.seal()
+
+        give(there, here)
+
+        (held,) = here.replica.state.held_deletions.values()
+        assert held.are_moved == (not deleted)

@@ -2,6 +2,8 @@
 
 from typing import Any
 
+import pytest
+
 from tests.support.daemons.command_line import CommandLine
 from tests.support.daemons.fake_daemon import FakeDaemon, ok
 
@@ -52,16 +54,22 @@ def test_programs_are_asked_too(daemon: FakeDaemon, command_line: CommandLine) -
     assert [request.method for request in daemon.requests] == ["GET"]
 
 
+@pytest.mark.parametrize(
+    ("are_moved", "act"),
+    [(False, "deleted 40 of 90 notes"), (True, "moved 40 of 90 notes out")],
+)
 def test_a_mass_deletion_is_answered_by_the_command_shown(
-    daemon: FakeDaemon, command_line: CommandLine
+    daemon: FakeDaemon, command_line: CommandLine, are_moved, act
 ) -> None:
     """It can be pasted, also if the name of the device has blanks."""
     held = {"device": "7f", "name": "old phone", "nodes": 40, "all_nodes": 90}
-    daemon.answers["GET", "/v1/deletions"] = ok({"items": [held]})
+    daemon.answers["GET", "/v1/deletions"] = ok(
+        {"items": [held | {"are_moved": are_moved}]}
+    )
 
     result = command_line.run("deletions")
 
-    assert result.stdout == "old phone deleted 40 of 90 notes.\n"
+    assert result.stdout == f"old phone {act}.\n"
     assert "deletions 'old phone' --keep" in result.stderr.replace('"', "'")
 
 
