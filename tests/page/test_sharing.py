@@ -104,7 +104,7 @@ def test_a_note_that_is_dragged_out_while_a_member_types_stops_being_shared(brow
         ada, bob = house.first("ada"), house.first("bob")
         save(ada, {"family/Roof.md": "roof\n", "own/Diary.md": "d\n"})
         house.keep_vaults(ada, bob)
-        join_with_folder(ada, space := share(ada), bob)
+        join_with_folder(ada, share(ada), bob)
         wait_calm(ada, bob)
         with signed_in(browser, ada.api) as page, signed_in(browser, bob.api) as other:
             other.get_by_role("main").get_by_role("link", name="Roof").click()
