@@ -4,7 +4,7 @@
 SHELL := bash
 VENV := .venv
 PYTHON_HERE := $(VENV)/bin/python
-# `make page` builds the page, so pip need not fetch Node.js for it.
+# `make page` builds the page, so pip need not.
 PIP := WITHOUT_PAGE=1 $(PYTHON_HERE) -m pip install --quiet --quiet --constraint constraints.txt
 RUNNING := $(VENV)/.installed-for-running
 RELAYING := $(VENV)/.installed-for-relaying
@@ -322,7 +322,7 @@ $(SITE): $(NODE_PACKAGES) page/build.js $(shell find page/src -type f -not -name
 
 .PHONY: .nodejs
 .nodejs: | $(PYTHON_HERE)
-	@scripts/nodejs $(VENV)/nodejs $(PYTHON_HERE)
+	@scripts/nodejs $(VENV)/nodejs
 
 $(NODE_PACKAGES): page/package-lock.json | .nodejs
 	cd page && npm ci --silent

@@ -204,7 +204,7 @@ class DaemonProcess:
             try:
                 record = json.loads((self.home / "run.json").read_text())
                 token = (self.home / "token").read_text()
-            except (OSError, ValueError):
+            except OSError, ValueError:
                 time.sleep(0.005)
                 continue
             self._headers = {

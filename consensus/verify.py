@@ -160,7 +160,7 @@ def _read(line: bytes, found: _FileRecords) -> None:
         raise ValueError(_WRONG)
     try:
         parsed = _DECODER.decode(line)
-    except (msgspec.DecodeError, UnicodeDecodeError):
+    except msgspec.DecodeError, UnicodeDecodeError:
         raise ValueError(_WRONG) from None
     kinds = (parsed.record, parsed.vote, parsed.moderation, parsed.member)
     of_guests = (parsed.founding, parsed.guest_vote)

@@ -28,7 +28,7 @@ def read_msgpack(
     """Return the value of MessagePack bytes, or raise `MalformedError(complaint)`."""
     try:
         return decoder.decode(encoded)
-    except (msgspec.DecodeError, UnicodeDecodeError):
+    except msgspec.DecodeError, UnicodeDecodeError:
         # Until 0.22 msgspec raised UnicodeDecodeError for invalid UTF-8.
         raise MalformedError(complaint) from None
 

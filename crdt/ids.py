@@ -144,7 +144,7 @@ def is_edge_id(text: str) -> bool:
     """Whether `text` has the form of an edge id."""
     try:
         decoded = base64.b64decode(text.encode("ascii"), altchars=b"-_", validate=True)
-    except (binascii.Error, UnicodeEncodeError):
+    except binascii.Error, UnicodeEncodeError:
         return False
     return len(decoded) == _EDGE_ID_BYTES
 
@@ -168,7 +168,7 @@ def parse_id(text: str) -> bytes:
     """Return the 16 bytes of a device, person or space id, or raise `InvalidError`."""
     try:
         decoded = base64.b32decode(text.upper() + "======")
-    except (binascii.Error, ValueError):
+    except binascii.Error, ValueError:
         decoded = b""
     if len(decoded) != 16 or text != text.lower():
         raise InvalidError(

@@ -432,7 +432,7 @@ def _raise_problem(response: http.client.HTTPResponse, home: Path) -> None:
     try:
         document = json.loads(content)
         document["status"]
-    except (ValueError, TypeError, KeyError):
+    except ValueError, TypeError, KeyError:
         document = {"title": response.reason, "status": response.status}
     raise ProblemError(document)
 

@@ -22,7 +22,7 @@ from installers.project import (
     run,
 )
 
-PYTHON: Final = "python3.13"
+PYTHON: Final = "python3.14"
 UV: Final = (sys.executable, "-m", "uv", "--quiet")
 _CONSTRAINTS: Final = ("constraints.txt", "installers/windows/constraints.txt")
 _NOT_STRIPPED: Final = {"google_crc32c", "numpy", "numpy.libs", "zeroconf"}

@@ -2,7 +2,7 @@
 // and the page that a relay serves to guests.
 //
 // `--watch` builds again whenever a source changes. `--tests` bundles the tests instead,
-// because older versions of Node.js do not run TypeScript.
+// because they import styles and JSX, which Node.js does not load.
 
 import { createHash } from "node:crypto";
 import { copyFile, mkdir, readFile, readdir, rm, writeFile } from "node:fs/promises";
@@ -119,25 +119,6 @@ const oneStart = (main) => ({
     }));
   },
 });
-
-/**
- * CodeMirror 6.44 drops the line break after a block widget when it reads the DOM back, as it does after
- * an insertion of several lines. `test_an_insertion_changes_no_other_character` tells whether this is still needed.
- * @type {esbuild.Plugin}
- */
-const breakAfterWidgets = {
-  name: "break after widgets",
-  setup(build) {
-    const afterWidget = /(this\.append\(i\.value\);\s*\})(\s*\}\s*else if \(isText\(cur\)\))/;
-    build.onLoad({ filter: /@codemirror.view.dist.index\.js$/ }, async ({ path }) => {
-      const source = await readFile(path, "utf8");
-      if (!afterWidget.test(source)) {
-        throw new Error("CodeMirror's DOMReader has changed. Remove or adapt `breakAfterWidgets` in build.js.");
-      }
-      return { contents: source.replace(afterWidget, "$1 if (tile.breakAfter) this.lineBreak(); $2") };
-    });
-  },
-};
 
 /**
  * Lezer takes a whole tab after `>` as the optional space, so a list that is nested by tabs in a quote is flat.
@@ -319,7 +300,7 @@ async function buildPage(folder, entry) {
     minify: !isWatching,
     sourcemap: isWatching ? "inline" : false,
     metafile: true,
-    plugins: [workers, pdfData, languages, breakAfterWidgets, tabsInQuotes, document(folder, entry), ...(folder === APP ? [oneStart(mainOf(entry))] : [])],
+    plugins: [workers, pdfData, languages, tabsInQuotes, document(folder, entry), ...(folder === APP ? [oneStart(mainOf(entry))] : [])],
   });
   if (isWatching) {
     await context.watch();

@@ -1,4 +1,4 @@
-# All checks and tests as in .ci/run, and the README's command on the newest Python.
+# All checks and tests as in .ci/run, and the README's command.
 # This file has not run yet: only actionlint has checked it.
 name: Linux
 

@@ -15,7 +15,7 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 60
     container:
-      image: python:3.11-trixie
+      image: python:3.14-trixie
       options: --init --shm-size 4g
     steps:
       - uses: actions/checkout@v5

@@ -27,10 +27,10 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-python@v6
         with:
-          python-version: "3.11"
+          python-version-file: .python-version
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
 
       - name: Install with uv and its own Python, as the manual advises
         if: matrix.installer == 'uv'
@@ -39,7 +39,7 @@ jobs:
           uv tool install --managed-python --python 3.14 .
           uv tool dir --bin >> "$GITHUB_PATH"
 
-      - name: Install with pipx and the oldest supported Python
+      - name: Install with pipx
         if: matrix.installer == 'pipx'
         run: pipx install --python "$(python -c 'import sys; print(sys.executable)')" .
 

@@ -80,7 +80,7 @@ def main() -> int:
             else:
                 chosen = fastest() if isinstance(request, ApproximateTexts) else encoder
             _write(responses, _embed(request, chosen))
-    except (MalformedError, BrokenPipeError):
+    except MalformedError, BrokenPipeError:
         return 2
     return 0
 
@@ -180,7 +180,7 @@ def _pools_by_mean(folder: Path) -> bool:
     """Whether a model uses mean pooling, which the tag of an unknown one assumes."""
     try:
         pooling = json.loads((folder / _POOLING_FILE).read_bytes())
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return False
     if not isinstance(pooling, dict):
         return False

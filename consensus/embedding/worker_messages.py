@@ -117,7 +117,7 @@ def decode_request(content: bytes) -> WorkerRequest:
     """Return a request of the daemon. Raises `MalformedError`."""
     try:
         return _request_decoder.decode(content)
-    except (msgspec.MsgspecError, UnicodeError):
+    except msgspec.MsgspecError, UnicodeError:
         message = "a request to the embedding process does not decode"
         raise MalformedError(message) from None
 
@@ -126,6 +126,6 @@ def decode_response(content: bytes) -> WorkerResponse:
     """Return a response of the process. Raises `MalformedError`."""
     try:
         return _response_decoder.decode(content)
-    except (msgspec.MsgspecError, UnicodeError):
+    except msgspec.MsgspecError, UnicodeError:
         message = "a response of the embedding process does not decode"
         raise MalformedError(message) from None

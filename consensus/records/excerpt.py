@@ -191,7 +191,7 @@ def decode_text_record(
         raise InvalidRecordError(ContributionFault.SIZE, detail)
     try:
         wire = decoder.decode(encoded)
-    except (msgspec.DecodeError, UnicodeDecodeError):
+    except msgspec.DecodeError, UnicodeDecodeError:
         raise form_error(encoded, noun, VERSION) from None
     if min(wire.sequence, wire.post_sequence) < 0:
         detail = f"{noun}'s sequence is below 0"

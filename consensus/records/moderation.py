@@ -142,7 +142,7 @@ def decode_moderation(encoded: bytes) -> ModerationRecord:
         raise InvalidRecordError(ContributionFault.SIZE, detail)
     try:
         wire = _DECODER.decode(encoded)
-    except (msgspec.DecodeError, UnicodeDecodeError):
+    except msgspec.DecodeError, UnicodeDecodeError:
         raise form_error(encoded, "A moderation record", VERSION) from None
     if wire.sequence < 0:
         detail = "A moderation record's sequence is below 0"

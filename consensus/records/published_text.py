@@ -4,7 +4,7 @@ Specification: docs/protocol/consensus.md.
 
 Rule: two versions of Unicode disagree about NFC only for characters that one of them
 does not know. So characters newer than Unicode 14 are refused: otherwise a record could
-be valid on one device and not on another. Python 3.11, the oldest supported, has it.
+be valid on one device and not on another.
 Rule: direction controls are valid in a record, because signed records have them.
 They are refused only where a person publishes, and escaped wherever a text is shown.
 """

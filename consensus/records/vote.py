@@ -123,7 +123,7 @@ def decode_vote(encoded: bytes) -> Vote:
         )
     try:
         wire = _DECODER.decode(encoded)
-    except (msgspec.DecodeError, UnicodeDecodeError):
+    except msgspec.DecodeError, UnicodeDecodeError:
         raise form_error(encoded, "A vote", VERSION) from None
     if wire.sequence < 0:
         detail = "A vote's sequence is below 0"

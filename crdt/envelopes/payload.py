@@ -227,7 +227,7 @@ def _read(plain: bytes) -> Payload:
     try:
         payload = _DECODER.decode(plain)
         check_changes(payload.changes)
-    except (msgspec.DecodeError, UnicodeDecodeError, InvalidError):
+    except msgspec.DecodeError, UnicodeDecodeError, InvalidError:
         _refuse("does not follow its format")
     devices = [known.device for known in payload.past]
     if devices != sorted(set(devices)):

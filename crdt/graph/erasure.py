@@ -142,7 +142,7 @@ def marked_kind(entries: Mapping[str, str], suffix: str) -> str:
     """Return the kind of erasure that a marker records; empty if it is invalid."""
     try:
         return _decode_marker(entries.get(suffix, ""))[2]
-    except (msgspec.DecodeError, UnicodeError):
+    except msgspec.DecodeError, UnicodeError:
         return ""
 
 

@@ -168,7 +168,7 @@ def _generation(entries: Mapping[str, str]) -> int:
 def _decoded(decode: Callable[[str], _Decoded], value: str) -> _Decoded | None:
     try:
         return decode(value) if is_shallow(value) else None
-    except (msgspec.DecodeError, UnicodeError):
+    except msgspec.DecodeError, UnicodeError:
         return None
 
 

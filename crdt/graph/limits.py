@@ -130,7 +130,7 @@ def check_metadata(metadata: dict[str, Any]) -> None:
         _check_text("metadata", name, MAX_KEY_BYTES)
     try:
         encoded = _encode(metadata).decode()
-    except (UnicodeEncodeError, RecursionError, ValueError):
+    except UnicodeEncodeError, RecursionError, ValueError:
         raise InvalidError(
             "metadata", Message("value.not_json", "must be valid JSON")
         ) from None

@@ -496,7 +496,7 @@ def _decoded(decode: Callable[[str], _Decoded], value: str) -> _Decoded | None:
         return None
     try:
         return decode(value)
-    except (msgspec.MsgspecError, UnicodeError):
+    except msgspec.MsgspecError, UnicodeError:
         return None
 
 

@@ -83,7 +83,7 @@ def decode_plan(metadata: Metadata) -> LandPlan:
         beacons = [
             Beacon(hashed, (x, y)) for hashed, x, y in _BEACON.iter_unpack(packed)
         ]
-    except (msgspec.ValidationError, ValueError, struct.error):
+    except msgspec.ValidationError, ValueError, struct.error:
         return NO_PLAN
     if len(beacons) > MAX_BEACONS:
         return NO_PLAN

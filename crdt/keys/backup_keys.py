@@ -46,7 +46,7 @@ def open_backup_key(sealed: bytes, person: PersonKeys) -> SpaceBackupKey | None:
         inner = open_sealed(person.recovery_seed, _INFO, sealed)
         plain = open_repeatable(_inner_key(person.secret), inner, b"")
         return msgspec.msgpack.decode(plain, type=SpaceBackupKey)
-    except (ForgedError, msgspec.DecodeError):
+    except ForgedError, msgspec.DecodeError:
         return None
 
 

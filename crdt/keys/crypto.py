@@ -135,7 +135,7 @@ def verify_signature(
     """Raise `ForgedError` unless the owner of the key signed `message` in `domain`."""
     try:
         _verifying_key(public_key).verify(signature, domain.value + message)
-    except (exceptions.InvalidSignature, ValueError):
+    except exceptions.InvalidSignature, ValueError:
         detail = "A signature is invalid; the signed message was dropped."
         raise ForgedError(detail) from None
 
@@ -186,7 +186,7 @@ def open_sealed(hpke_seed: bytes, info: bytes, sealed: bytes) -> bytes:
     try:
         key = x25519.X25519PrivateKey.from_private_bytes(hpke_seed)
         return _hpke().decrypt(sealed, key, info=info)
-    except (exceptions.InvalidTag, ValueError):
+    except exceptions.InvalidTag, ValueError:
         detail = "A message sealed to this device cannot be decrypted; it was dropped."
         raise ForgedError(detail) from None
 

@@ -43,7 +43,7 @@ def open_name(keys: SpaceKeys, device: DeviceId, name: SealedName) -> str:
     try:
         plain = open_repeatable(_key(keys), name.sealed, device).rstrip(b"\0")
         return check_name(plain.decode(), "name")
-    except (ForgedError, InvalidError, UnicodeDecodeError):
+    except ForgedError, InvalidError, UnicodeDecodeError:
         return UNREADABLE_NAME
 
 

@@ -189,7 +189,7 @@ def decode_identity(record: bytes) -> Identity:
     """Return the identity of a record, or raise `DamagedError`."""
     try:
         identity = _IDENTITY_DECODER.decode(record)
-    except (msgspec.DecodeError, UnicodeDecodeError):
+    except msgspec.DecodeError, UnicodeDecodeError:
         raise DamagedError(_UNREADABLE) from None
     _check_identity(identity)
     return identity

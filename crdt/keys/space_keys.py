@@ -92,7 +92,7 @@ def decode_space_keys(record: bytes) -> SpaceKeys:
     """Return the keys of a record, or raise `DamagedError`."""
     try:
         return _DECODER.decode(record)
-    except (msgspec.DecodeError, UnicodeDecodeError):
+    except msgspec.DecodeError, UnicodeDecodeError:
         detail = Message(
             "store.space_keys_unreadable",
             "The keys of a space cannot be read from the store: restore a backup.",

@@ -56,7 +56,7 @@ def merge_canvases(base: bytes, one: bytes, two: bytes) -> MergedCanvas | None:
         if merge.has_conflict:
             other = _encode(_CanvasMerge(1).canvas(before, first, second))
         same = {_encode(second): two, _encode(first): one}
-    except (ValueError, RecursionError, msgspec.MsgspecError):
+    except ValueError, RecursionError, msgspec.MsgspecError:
         return None
     return MergedCanvas(
         same.get(content, content), None if other == content else same.get(other, other)

@@ -43,7 +43,7 @@ def is_json(fence: str) -> bool:
         return False
     try:
         msgspec.json.decode(_content(fence), type=msgspec.Raw)
-    except (msgspec.DecodeError, UnicodeError):
+    except msgspec.DecodeError, UnicodeError:
         return False
     return True
 

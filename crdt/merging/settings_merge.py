@@ -62,7 +62,7 @@ def is_valid_json(content: bytes) -> bool:
     """Whether an editor can read a file. It may begin with a byte order mark."""
     try:
         _parse(content)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return False
     return True
 

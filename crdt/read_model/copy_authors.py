@@ -72,7 +72,7 @@ def _file_author(node: Node | None) -> SideAuthor:
         return SideAuthor()
     try:
         digest = bytes.fromhex(node.metadata["file"]["hash"])
-    except (KeyError, TypeError, ValueError):
+    except KeyError, TypeError, ValueError:
         return SideAuthor()
     undated = msgspec.structs.replace(node, updated_ms=0)
     return SideAuthor(time_ms=file_time(undated, digest))

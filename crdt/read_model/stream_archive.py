@@ -92,7 +92,7 @@ def open_file(key: bytes, content: bytes, expected: bytes) -> tuple[OldStream, .
         if not inflating.eof:
             _refuse()
         return _decode(plain)
-    except (ForgedError, zlib.error, msgspec.DecodeError, UnicodeDecodeError):
+    except ForgedError, zlib.error, msgspec.DecodeError, UnicodeDecodeError:
         _refuse()
 
 

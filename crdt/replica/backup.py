@@ -165,7 +165,7 @@ def read_record(connection: Connection) -> BackupRecord:
         ).fetchone()
     try:
         return msgspec.msgpack.decode(b"" if row is None else row[0], type=BackupRecord)
-    except (msgspec.DecodeError, UnicodeDecodeError):
+    except msgspec.DecodeError, UnicodeDecodeError:
         raise DamagedError(NOT_A_BACKUP) from None
 
 

@@ -140,7 +140,7 @@ def _record_late(
     text = batch.text(number)
     try:
         merged, late = late_conflicts(history, text, records)
-    except (GapError, PeerError):
+    except GapError, PeerError:
         merged, late = MergedText(text, own_version(history, text, OWN_DEVICE)), 0
     record_conflicts(batch, number, merged, salt=late, late=late)
 

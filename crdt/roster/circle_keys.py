@@ -170,7 +170,7 @@ def decode_circle_keys(record: bytes) -> CircleKeys:
     """Return the keys of a record, or raise `DamagedError`."""
     try:
         return _DECODER.decode(record)
-    except (msgspec.DecodeError, UnicodeDecodeError):
+    except msgspec.DecodeError, UnicodeDecodeError:
         detail = Message(
             "store.circle_keys_unreadable",
             "The keys of a circle cannot be read from the store: restore a backup.",

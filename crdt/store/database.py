@@ -208,7 +208,7 @@ class Database:
             write_copy(self.writer, copy, self._key)
             platform.make_private(copy)
             platform.flush_path(copy)
-        except (StoreError, OSError):
+        except StoreError, OSError:
             copy.unlink(missing_ok=True)
             return
         if not self.truncate_log():

@@ -273,7 +273,7 @@ def _read_record(home: Path) -> _AnyRecord:
         raise KeyUnavailableError(msg)
     try:
         record: _AnyRecord = _DECODER.decode(read_small(path, is_secret=False))
-    except (msgspec.DecodeError, UnicodeDecodeError):
+    except msgspec.DecodeError, UnicodeDecodeError:
         msg = f"{path} is damaged: restore it from a backup."
         raise KeyUnavailableError(msg) from None
     return record

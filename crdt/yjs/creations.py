@@ -49,7 +49,7 @@ def read_creations(update: bytes) -> Creations | None:
         return None
     try:
         return _read(update)
-    except (IndexError, MalformedError, UnicodeDecodeError):
+    except IndexError, MalformedError, UnicodeDecodeError:
         return None
 
 

@@ -124,7 +124,7 @@ async def _of_shared(
             own = await _of_open(served)
             found += (each for each in own if (each.kind, each.subject) not in asked)
         # The space is closing, so its threads refuse work.
-        except (StoreError, RuntimeError):
+        except StoreError, RuntimeError:
             found.append(Attention("waiting", "space", "", _BUSY))
     elif held is not None and held.is_settled.is_set():
         fix = Message("attention.closed.fix", "For a fix: fractality doctor")

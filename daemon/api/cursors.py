@@ -30,7 +30,7 @@ def decode_cursor(cursor: str | None) -> str:
         return base64.b64decode(
             cursor + "=" * (-len(cursor) % 4), altchars=b"-_", validate=True
         ).decode()
-    except (binascii.Error, UnicodeError, ValueError):
+    except binascii.Error, UnicodeError, ValueError:
         raise InvalidError("cursor", _WRONG_CURSOR) from None
 
 

@@ -352,7 +352,7 @@ async def _answered(
         return await handler(request)
     except web.HTTPException as refusal:
         return problem_response(_refused(refusal))
-    except (ConnectionError, TimeoutError):
+    except ConnectionError, TimeoutError:
         raise
     except Exception as error:  # noqa: BLE001  # a bug in one request ends only that
         if isinstance(error, web.RequestPayloadError):

@@ -397,7 +397,7 @@ class FileStore:
         """
         try:
             opened = self._found(file)
-        except (NotFoundError, DamagedError):
+        except NotFoundError, DamagedError:
             return chunks
         reader = ByteReader(chunks)
         rest = iter(partial(reader.read, PIECE_BYTES), b"")

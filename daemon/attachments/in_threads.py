@@ -78,7 +78,7 @@ class AttachmentsInThreads:
                 hash_of(hash_), 0, max_bytes + 1
             )
             content = b"".join(chunks)
-        except (NotFoundError, DamagedError):
+        except NotFoundError, DamagedError:
             return None
         return content if len(content) <= max_bytes else None
 
@@ -101,7 +101,7 @@ class AttachmentsInThreads:
                     return None  # any program may write such a node
                 if len(first) < _REMEMBERED_PIECES:
                     first.append(piece)
-        except (NotFoundError, StoreError):
+        except NotFoundError, StoreError:
             return None
         if size != wanted.size:
             return None

@@ -47,7 +47,7 @@ class Giving:
                 file, index = self._waiting.popleft()
                 try:
                     content, proof = await self._read(file, index)
-                except (NotFoundError, StoreError):
+                except NotFoundError, StoreError:
                     self._lacking(file)
                     continue
                 try:

@@ -105,7 +105,7 @@ async def _frames(
                 size = record_size(await reader.readexactly(SIZE_BYTES))
                 sealed = await reader.readexactly(size)
             yield seal.open(sealed)
-    except (OSError, EOFError, PeerError):
+    except OSError, EOFError, PeerError:
         pass  # pieces in flight are requested again
     finally:
         writer.transport.abort()

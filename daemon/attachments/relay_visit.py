@@ -354,7 +354,7 @@ class RelayVisit:
             except BoxRefusedError:
                 self._is_full = True
                 return False
-            except (NotFoundError, StoreError):
+            except NotFoundError, StoreError:
                 continue  # it was just removed here
             return True
         return False

@@ -67,7 +67,7 @@ class SealedFile:
                 raise _damaged()
             opened.key = derive(key, _KEY_LABEL, salt=head[len(MAGIC) : start])
             plain = opened.opened(_HEAD_INDEX, head[start:])
-        except (OSError, DamagedError):
+        except OSError, DamagedError:
             opened.close()
             raise
         opened.hash = FileHash(plain[:HASH_BYTES])
@@ -131,7 +131,7 @@ class SealedFile:
         """Decrypt the part of the file numbered `index`, or raise `DamagedError`."""
         try:
             return open_once(self._key_of(index), sealed)
-        except (ForgedError, ValueError):  # the latter if it is shorter than a tag
+        except ForgedError, ValueError:  # the latter if it is shorter than a tag
             raise _damaged() from None
 
     def _key_of(self, index: int) -> bytes:

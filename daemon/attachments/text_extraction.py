@@ -127,7 +127,7 @@ def _from_text(kind: TextFormat, content: Iterable[bytes], limits: Limits) -> Ex
             text = "\n".join(
                 plain_text(each.text or each.label or "") for each in items
             )
-    except (InvalidError, msgspec.DecodeError, RecursionError):
+    except InvalidError, msgspec.DecodeError, RecursionError:
         return Extracted([], "damaged")
     is_cut = len(text) > limits.characters
     return Extracted(

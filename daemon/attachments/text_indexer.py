@@ -67,7 +67,7 @@ class TextIndexer:
                 return
             content = self._files.local_files.store.read(file)
             extracted = await extract(kind, size, content, Limits())
-        except (NotFoundError, DamagedError):
+        except NotFoundError, DamagedError:
             return  # it is read when it is here again
         except Exception as error:  # noqa: BLE001  # one file must not stop the others
             logger.warning("could not extract an attachment's text: %s", logged(error))

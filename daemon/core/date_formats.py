@@ -217,5 +217,5 @@ def _parsed(texts: dict[str, str], form: str, locale: DateLocale) -> datetime | 
             numbers[token[0]] = int(re.sub(r"\D", "", text) or 0)
     try:
         return datetime(numbers["Y"], numbers["M"], numbers["D"], 12).astimezone()
-    except (KeyError, ValueError, OverflowError, OSError):
+    except KeyError, ValueError, OverflowError, OSError:
         return None

@@ -208,5 +208,5 @@ def _detail(ran: subprocess.CompletedProcess[str]) -> str:
     """Return the error message of a command that failed."""
     try:
         return str(json.loads(ran.stdout)["detail"])
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         return (ran.stderr or ran.stdout)[-_LOG_END:].strip()

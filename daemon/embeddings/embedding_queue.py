@@ -359,7 +359,7 @@ class EmbeddingQueue(RunningPart):
                 is_written = self._is_quiet and self._changed.is_set()
                 if is_written or time.monotonic() >= end:
                     break
-        except (NoModelError, WorkerLostError):
+        except NoModelError, WorkerLostError:
             await self._store(model, page, vectors)
             raise
         await self._store(model, page, vectors)

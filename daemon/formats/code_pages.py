@@ -22,7 +22,7 @@ def checked(encoding: str) -> str:
         if encoding.lower() not in ("punycode", "idna"):  # these take quadratic time
             b"text".decode(encoding, "replace")
             return encoding
-    except (LookupError, ValueError):
+    except LookupError, ValueError:
         pass
     raise InvalidError(
         "encoding",

@@ -71,7 +71,7 @@ def unescaped(text: str) -> str:
         return text
     try:
         return msgspec.json.decode(text.removeprefix(_ESCAPED), type=str)
-    except (msgspec.MsgspecError, UnicodeError):
+    except msgspec.MsgspecError, UnicodeError:
         return text
 
 

@@ -79,7 +79,7 @@ def taken_weight(values: Values) -> float:
     name = found_name(values, WEIGHTS)
     try:
         weight = float(values[name]) if name else math.nan
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return 1.0
     if name is None or not math.isfinite(weight):
         return 1.0

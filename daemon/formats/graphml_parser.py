@@ -256,7 +256,7 @@ def _typed(key: _Key, text: str) -> Any:
     if key.is_list:
         try:
             return msgspec.json.decode(text, type=list[Any])
-        except (msgspec.MsgspecError, UnicodeError, RecursionError):
+        except msgspec.MsgspecError, UnicodeError, RecursionError:
             return text
     try:
         match key.kind:
@@ -270,5 +270,5 @@ def _typed(key: _Key, text: str) -> Any:
                 return value if math.isfinite(value) else text
             case _:
                 return unescaped(text)
-    except (KeyError, ValueError):
+    except KeyError, ValueError:
         return text

@@ -186,7 +186,7 @@ def _taken_time(values: Values, name: str) -> int | None:
     """Remove a time from `values` and return it; other text stays there as metadata."""
     try:
         time_ms = parse_time(str(values[name]), name)
-    except (KeyError, InvalidError):
+    except KeyError, InvalidError:
         return None
     del values[name]
     return time_ms
@@ -207,5 +207,5 @@ def _metadata(values: Values) -> dict[str, Any]:
         return named
     try:
         return named | msgspec.json.decode(str(rest), type=dict[str, Any])
-    except (msgspec.MsgspecError, UnicodeError, RecursionError):
+    except msgspec.MsgspecError, UnicodeError, RecursionError:
         return named | {"metadata": rest}

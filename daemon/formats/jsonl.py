@@ -320,7 +320,7 @@ def leniently_decoded(line: bytes, fault: str) -> Any:
     """
     try:
         return _whole(json.loads(line, strict=False))
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         raise InvalidError(_LINE, decoder_message(fault)) from None
 
 
@@ -376,7 +376,7 @@ def _converted(
         raise fault
     try:
         return command(msgspec.convert(_softened(known, kind), kind))
-    except (msgspec.ValidationError, InvalidError):
+    except msgspec.ValidationError, InvalidError:
         raise fault from None
 
 
@@ -404,7 +404,7 @@ def _softened(fields: dict[str, Any], kind: type[_Line]) -> dict[str, Any]:
             softened[name] = msgspec.convert(value, types[name], strict=False)
             if name in _TIMES and value is not None:
                 parse_time(value, name)
-        except (msgspec.ValidationError, InvalidError):
+        except msgspec.ValidationError, InvalidError:
             softened.pop(name, None)
             extras.setdefault(name, value)
     return softened

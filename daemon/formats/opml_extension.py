@@ -55,5 +55,5 @@ def links_in(attribute: str) -> list[OutlineLink]:
     """Return the links in an attribute `LINKS`, none if it is not valid."""
     try:
         return msgspec.json.decode(attribute, type=list[OutlineLink])
-    except (msgspec.MsgspecError, RecursionError):
+    except msgspec.MsgspecError, RecursionError:
         return []

@@ -54,7 +54,7 @@ class TemplateValues(msgspec.Struct, frozen=True):
         try:
             time = _shifted(self.time, count, variable["unit"] or "d")
             return formatted(form or self.date_format or ISO_DAY, time, self.locale)
-        except (ValueError, OverflowError):  # beyond the calendar
+        except ValueError, OverflowError:  # beyond the calendar
             return variable[0]
 
 

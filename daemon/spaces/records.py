@@ -116,7 +116,7 @@ def _verified(space: str, author: bytes, value: str) -> DeviceRecord | None:
         record = msgspec.msgpack.decode(body, type=DeviceRecord)
         key = applicant_of(record.key).public_key
         verify_signature(Domain.SPACE_RECORD, key, record.proof, field)
-    except (FractalityError, msgspec.DecodeError, ValueError, RecursionError):
+    except FractalityError, msgspec.DecodeError, ValueError, RecursionError:
         return None
     is_valid = is_key_of(record.key, space_id, record.member)
     return record if is_valid and format_id(space_id) == space else None

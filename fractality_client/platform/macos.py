@@ -176,7 +176,7 @@ def file_opener(environment: Mapping[str, str]) -> Callable[[Path], bool] | None
     path = Path(environment.get("HOME", "/"), _HANDLERS)
     try:
         handlers = plistlib.loads(path.read_bytes())["LSHandlers"]
-    except (OSError, ValueError, KeyError):  # no default program was ever changed
+    except OSError, ValueError, KeyError:  # no default program was ever changed
         return posix._opening_by(["open", "%u"], environment)
     by_scheme = {
         e.get("LSHandlerURLScheme"): e.get("LSHandlerRoleAll") for e in handlers

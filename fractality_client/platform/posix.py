@@ -207,7 +207,7 @@ def is_foreground() -> bool:
     """Whether this process gets what a person types into its terminal."""
     try:
         return os.tcgetpgrp(sys.stdin.fileno()) == os.getpgrp()
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return False
 
 

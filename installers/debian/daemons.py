@@ -83,7 +83,7 @@ class RunningDaemon(msgspec.Struct, frozen=True):
                 timeout=_TIMEOUT_SECONDS,
                 check=True,
             )
-        except (OSError, subprocess.SubprocessError):
+        except OSError, subprocess.SubprocessError:
             return False
         return True
 

@@ -183,7 +183,7 @@ class Leases(RunningPart):
             try:
                 async with asyncio.timeout(SILENT_SECONDS):
                     await self._writer.write(self._give_back, None)
-            except (TimeoutError, StoreError):  # devices should move to another process
+            except TimeoutError, StoreError:  # devices should move to another process
                 self._lose([key for key, each in self._leases.items() if each.is_held])
 
     def _lose(self, keys: Sequence[bytes]) -> None:

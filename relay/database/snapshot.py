@@ -72,6 +72,6 @@ async def _first_busy(
     for table in tables:
         try:
             await connection.execute(f"LOCK TABLE {table} IN SHARE MODE")
-        except (asyncpg.LockNotAvailableError, asyncpg.DeadlockDetectedError):
+        except asyncpg.LockNotAvailableError, asyncpg.DeadlockDetectedError:
             return table
     return None

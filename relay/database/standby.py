@@ -123,7 +123,7 @@ class StandbyReader(RunningPart):
             try:
                 async with asyncio.timeout(ANSWER_SECONDS):
                     found = await self._standby.read(read, *arguments)
-            except (StoreError, TimeoutError):
+            except StoreError, TimeoutError:
                 self._age.distrust()
             else:
                 if found:

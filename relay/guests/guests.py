@@ -236,7 +236,7 @@ def _check_proposal(
     try:
         check_text(text)
         refuse_direction_controls(text, "text")
-    except (InvalidRecordError, InvalidError):
+    except InvalidRecordError, InvalidError:
         raise GuestRefusedError(GuestFault.INVALID_TEXT) from None
     if text != text.strip():
         raise GuestRefusedError(GuestFault.INVALID_TEXT)

@@ -171,7 +171,7 @@ class Boxes:
                     assert_never(request)
         except QuotaError:
             return ItemsRefused(BoxRefusal.FULL)
-        except (NotFoundError, StoreError):
+        except NotFoundError, StoreError:
             return ItemsRefused(BoxRefusal.BUSY)
         for other, event in self._changed[place].items():
             if other is not visit.link:

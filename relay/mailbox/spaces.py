@@ -60,7 +60,7 @@ class Spaces:
             try:
                 async with self._opening:
                     found = await self._read(space)
-            except (NotFoundError, StoreError):
+            except NotFoundError, StoreError:
                 return False
         member = found.state.roster.member(device)
         return member is not None and not member.is_removed

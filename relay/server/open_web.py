@@ -189,7 +189,7 @@ class SharingMember:
     async def answer(self, request: SharingRequest) -> SharingAnswer:
         try:
             return await self._answer(request)
-        except (NotFoundError, PeerError):
+        except NotFoundError, PeerError:
             return SharingRefused(RefusalCause.UNKNOWN)
         except StoreError:
             return SharingRefused(RefusalCause.BUSY)

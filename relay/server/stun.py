@@ -28,7 +28,7 @@ def stun_answer(request: bytes, host: str, port: int) -> bytes | None:
         return None
     try:
         asked = stun.parse_message(request)
-    except (ValueError, struct.error):
+    except ValueError, struct.error:
         return None
     is_binding = asked.message_method is stun.Method.BINDING
     if not is_binding or asked.message_class is not stun.Class.REQUEST:

@@ -262,7 +262,7 @@ class RelayWeb:
         try:
             async with asyncio.timeout(HEALTH_SECONDS):
                 await self._access_control.mailbox.spaces_of(NOBODY)
-        except (TimeoutError, StoreError):
+        except TimeoutError, StoreError:
             return web.json_response({"database": "does not answer"}, status=503)
         found = {"database": "answers"}
         if (standby := self._access_control.mailbox.standby) is not None:

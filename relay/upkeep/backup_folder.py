@@ -156,7 +156,7 @@ def checked_contents(folder: Path) -> BackupContents:
         if msgspec.json.decode(text, type=_Format).format > _FORMAT:
             raise newer_backup()
         contents = msgspec.json.decode(text, type=BackupContents)
-    except (msgspec.DecodeError, UnicodeDecodeError):
+    except msgspec.DecodeError, UnicodeDecodeError:
         raise damaged(CONTENTS_FILE) from None
     listed = {name for name in contents.files if name.startswith("tables/")}
     is_whole = listed == set(map(table_file, contents.tables))

@@ -92,7 +92,7 @@ def read_file(folder: Path) -> list[Takedown]:
         return []
     except OSError as error:
         raise StoreError(f"{path} cannot be read: {error.strerror}.") from error
-    except (msgspec.DecodeError, UnicodeDecodeError):
+    except msgspec.DecodeError, UnicodeDecodeError:
         raise DamagedError(
             f"{path} is damaged. Nothing was changed: move it away, and it is written"
             " again from the database. Then check 'fractality relay takedowns'."

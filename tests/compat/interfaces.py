@@ -92,7 +92,7 @@ def _public_names(module):
 def _parameters(value):
     try:
         parameters = inspect.signature(value).parameters.values()
-    except (TypeError, ValueError):
+    except TypeError, ValueError:
         return None
     return [
         {

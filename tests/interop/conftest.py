@@ -23,7 +23,7 @@ def _node(script: str) -> "subprocess.Popen[str]":
     """Run a script of this folder in Node.js."""
     node = shutil.which("node")
     if node is None:
-        pytest.fail("Node.js 20 or newer is needed: install it, then " + INSTALL)
+        pytest.fail("Node.js 26 or newer is needed: install it, then " + INSTALL)
     if not (HERE / "node_modules" / "y-websocket").is_dir():
         pytest.fail("JavaScript Yjs is not installed: " + INSTALL)
     return subprocess.Popen(

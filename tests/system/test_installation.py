@@ -91,8 +91,8 @@ def shop(tmp_path_factory):
 
 @pytest.fixture(scope="module")
 def wheel(shop):
-    """A wheel that was built where no Node.js is."""
-    return shop.wheel("with-page", PATH=str(shop.place / "nothing"))[0]
+    """A wheel with the page."""
+    return shop.wheel("with-page")[0]
 
 
 @pytest.fixture

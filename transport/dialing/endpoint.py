@@ -172,9 +172,9 @@ class Endpoint(RunningPart):
                 return
             answer = await self._ask(request.name, body, address)
             await _finish(writer, format_response(answer))
-        except (MalformedError, asyncio.LimitOverrunError):
+        except MalformedError, asyncio.LimitOverrunError:
             await _finish(writer, format_response(None))
-        except (OSError, asyncio.IncompleteReadError):
+        except OSError, asyncio.IncompleteReadError:
             pass
         finally:
             writer.transport.abort()
@@ -189,7 +189,7 @@ class Endpoint(RunningPart):
         try:
             async with asyncio.timeout(HANDLE_SECONDS):
                 return await handler(body, address)
-        except (TimeoutError, FractalityError):
+        except TimeoutError, FractalityError:
             return None
         except Exception as error:  # noqa: BLE001 - a stranger's bytes end no service
             report_fault("a request to the peer port", error)
@@ -222,7 +222,7 @@ async def open_stream(
             writer.write(format_request(str(address), name, body))
             if parse_response(await reader.readuntil(END_OF_HEAD)) == 0:
                 return reader, writer
-    except (OSError, MalformedError, asyncio.LimitOverrunError, EOFError):
+    except OSError, MalformedError, asyncio.LimitOverrunError, EOFError:
         pass
     except BaseException:
         writer.transport.abort()
@@ -243,7 +243,7 @@ async def post(address: Address, name: str, body: bytes) -> bytes:
             length = parse_response(await reader.readuntil(END_OF_HEAD))
             if length is not None:
                 return await reader.readexactly(length)
-    except (OSError, MalformedError, asyncio.LimitOverrunError, EOFError):
+    except OSError, MalformedError, asyncio.LimitOverrunError, EOFError:
         pass
     finally:
         writer.transport.abort()

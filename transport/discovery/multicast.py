@@ -207,7 +207,7 @@ class Multicast:
         try:
             async with asyncio.timeout(CLOSE_SECONDS):
                 await zeroconf.async_close()
-        except (TimeoutError, OSError, ZeroconfError):
+        except TimeoutError, OSError, ZeroconfError:
             zeroconf.zeroconf.close()
 
 

@@ -28,9 +28,6 @@ from transport.links.chunks import MAX_MESSAGE_BYTES, Channel
 
 GATHER_SECONDS: Final = 1
 GATHER_WITH_TURN_SECONDS: Final = 2
-MIN_WINDOW_BYTES: Final = -1024 * 1024
-"""The least value that aiortc's receive window may have. It becomes negative if a peer
-ignores it."""
 SCTP_PORT: Final = 5000
 BINARY: Final = 53
 """The payload protocol identifier of binary messages (RFC 8831)."""
@@ -38,8 +35,6 @@ _EXPORTER_LABEL: Final = b"EXPORTER-fractality/1-bind"
 MAX_READ_PACKETS: Final = 8
 """Packets that are decrypted before other tasks run. While another thread computes,
 each may take some milliseconds: it gives up Python's interpreter several times."""
-MAX_HELD_CHUNKS: Final = 4096
-"""SCTP chunks of a channel that may wait for missing ones; honest peers need few."""
 _CHANNELS: Final = frozenset(Channel)
 _APPLICATION_DATA: Final = b"\x17"
 """The type of DTLS records with data (RFC 6347)."""
@@ -167,7 +162,7 @@ class Ice(aioice.ice.Connection):
                         integrity_key=key,
                         retransmissions=REPEATED_QUESTIONS,
                     )
-        except (aioice.stun.TransactionError, TimeoutError):
+        except aioice.stun.TransactionError, TimeoutError:
             return False
         return True
 
@@ -183,8 +178,7 @@ class Gatherer(RTCIceGatherer):
 class Certificate(RTCCertificate):
     """A certificate whose connections speak DTLS 1.2.
 
-    OpenSSL 4.1 would offer DTLS 1.3 with keys that fill more than a packet. aiortc
-    sends only the first packet of those, so no handshake would end.
+    OpenSSL 4.1 would offer DTLS 1.3, whose records `Dtls` does not read directly.
     """
 
     def _create_ssl_context(
@@ -283,11 +277,13 @@ class Sctp(RTCSctpTransport):
         self._misbehaved = misbehaved
         self._ignores_input = False
 
-    async def _send_chunk(self, chunk: rtcsctptransport.Chunk) -> None:
+    async def _send_chunk(
+        self, chunk: rtcsctptransport.Chunk, verification_tag: int | None = None
+    ) -> None:
         # Treat a packet that cannot be sent as lost. The reader notices that the
         # connection has ended. In aiortc the error would end tasks that nobody awaits.
         with suppress(ConnectionError):
-            await super()._send_chunk(chunk)
+            await super()._send_chunk(chunk, verification_tag)
 
     async def _receive_data_chunk(self, chunk: rtcsctptransport.DataChunk) -> None:
         if self._ignores_input:
@@ -296,9 +292,8 @@ class Sctp(RTCSctpTransport):
             self._refuse()
             return
         await super()._receive_data_chunk(chunk)
-        held = self._get_inbound_stream(chunk.stream_id).reassembly
-        if self._advertised_rwnd < MIN_WINDOW_BYTES or len(held) > MAX_HELD_CHUNKS:
-            self._refuse()
+        if self._advertised_rwnd <= 0 and not self._sack_ranges:
+            self._refuse()  # nothing is missing, so one message fills the window
 
     async def _receive(self, stream_id: int, pp_id: int, data: bytes) -> None:
         if self._ignores_input:

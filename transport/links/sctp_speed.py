@@ -26,10 +26,11 @@ from aiortc.rtcdatachannel import RTCDataChannel
 from aiortc.rtcsctptransport import (
     SCTP_TSN_MODULO,
     USERDATA_MAX_LENGTH,
+    AssociationState,
     Chunk,
     DataChunk,
+    OutboundMessage,
     SackChunk,
-    tsn_plus_one,
 )
 from aiortc.utils import uint32_gt, uint32_gte
 
@@ -74,7 +75,7 @@ class EagerProtocol(StunProtocol):
                 return
             try:
                 data, addr = waiting.recvfrom(65_536)
-            except (BlockingIOError, InterruptedError):
+            except BlockingIOError, InterruptedError:
                 return
             except OSError as error:
                 self.error_received(error)
@@ -126,7 +127,7 @@ class FastSctp(Sctp):
         self._sack_needed = False
         self._unacknowledged += 1
         if (
-            self._sack_misordered
+            self._sack_ranges
             or self._sack_duplicates
             or self._unacknowledged >= MAX_UNACKNOWLEDGED
         ):
@@ -167,15 +168,18 @@ class FastSctp(Sctp):
             super()._data_channel_send(channel, data)
             return
         channel._addBufferedAmount(len(data))
-        self._data_channel_queue.append((channel, BINARY, data))
+        message = OutboundMessage(channel=channel, protocol=BINARY, user_data=data)
+        self._data_channel_queue.append(message)
         with suppress(StopIteration):  # it never waits
-            self._data_channel_flush().send(None)
+            self._data_channel_flush(now=time.monotonic()).send(None)
 
     async def _receive_data_chunk(self, chunk: DataChunk) -> None:
         self._is_last_small = len(chunk.user_data) < USERDATA_MAX_LENGTH
         await super()._receive_data_chunk(chunk)
 
-    async def _send_chunk(self, chunk: Chunk) -> None:
+    async def _send_chunk(
+        self, chunk: Chunk, verification_tag: int | None = None
+    ) -> None:
         """Send a chunk; a small one carries the pending acknowledgement along."""
         if (
             self._delayed is not None
@@ -184,20 +188,7 @@ class FastSctp(Sctp):
         ):
             self._note_acknowledged()
             chunk = _WithSack(chunk, self._last_received_tsn, self._advertised_rwnd)
-        await super()._send_chunk(chunk)
-
-    def _mark_received(self, tsn: int) -> bool:
-        """Note a packet; return whether it is a duplicate. Handles wrapped numbers."""
-        last = self._last_received_tsn or 0
-        if uint32_gte(last, tsn) or tsn in self._sack_misordered:
-            self._sack_duplicates.append(tsn)
-            return True
-        self._sack_misordered.add(tsn)
-        while (following := tsn_plus_one(last)) in self._sack_misordered:
-            self._sack_misordered.remove(following)
-            last = following
-        self._last_received_tsn = last
-        return False
+        await super()._send_chunk(chunk, verification_tag)
 
     async def _receive_sack_chunk(self, chunk: SackChunk) -> None:
         """Remove acknowledged chunks from the queue, and send more."""
@@ -219,9 +210,10 @@ class FastSctp(Sctp):
             self._t3_cancel()
         elif self._sent_queue[0] is not first:
             self._t3_restart()
+        now = time.monotonic()
         if self._data_channel_queue or self._reconfig_queue:
-            await self._data_channel_flush()
-        await self._transmit()
+            await self._data_channel_flush(now=now)
+        await self._transmit(now=now)
 
     def _take_acknowledged(self) -> int:
         """Remove chunks that arrived in order; return the newly acknowledged bytes."""
@@ -261,7 +253,7 @@ class FastSctp(Sctp):
             self._flight_size_decrease(done)
             self._losses.arrived(done._sent_time or 0.0)
         if arrived and arrived[-1]._sent_count == 1:
-            now = time.time()
+            now = time.monotonic()
             seconds = now - (arrived[-1]._sent_time or 0.0)
             self._update_rto(seconds)
             self._losses.answered(seconds, now)
@@ -304,8 +296,10 @@ class FastSctp(Sctp):
         super()._t3_expired()
         self._lost = deque(each for each in self._sent_queue if not each._acked)
 
-    async def _transmit(self) -> None:
+    async def _transmit(self, *, now: float, window_probe: bool = False) -> None:
         """Send as much as the congestion window allows, retransmissions first."""
+        if self._association_state is AssociationState.CLOSED:
+            return
         window = min(self._flight_size + BURST_BYTES, self._cwnd)
         while self._flight_size < window:
             if self._lost:
@@ -319,15 +313,15 @@ class FastSctp(Sctp):
                 return
             self._flight_size_increase(chunk)
             chunk._sent_count += 1
-            chunk._sent_time = time.time()
+            chunk._sent_time = time.monotonic()
             self._losses.sent(chunk, chunk._sent_time)
             await self._send_chunk(chunk)
             if chunk is self._sent_queue[0]:
                 self._t3_restart()
 
-    def _set_state(self, state: "FastSctp.State") -> None:
-        if state is self.State.CLOSED:
+    def _set_association_state(self, state: AssociationState) -> None:
+        if state is AssociationState.CLOSED:
             self._note_acknowledged()
             if self._acknowledging is not None:
                 self._acknowledging.cancel()
-        super()._set_state(state)
+        super()._set_association_state(state)

@@ -261,7 +261,7 @@ class Switchboard:
         try:
             async with asyncio.timeout(CONNECT_SECONDS):
                 return await self._dial(dial, peer, send_offer, stream)
-        except (TimeoutError, UnconnectedError):
+        except TimeoutError, UnconnectedError:
             answered = dial.is_answered
             failure = DialFailure.NO_ROUTE if answered else DialFailure.NO_ANSWER
             raise DialError(failure) from None
@@ -385,7 +385,7 @@ class Switchboard:
                     connection, offer.sender, transcript, BindRole.ANSWERER
                 )
             self._accepted.put_nowait(link)
-        except (TimeoutError, UnconnectedError, asyncio.QueueFull):
+        except TimeoutError, UnconnectedError, asyncio.QueueFull:
             connection.abort()
         except PeerError as error:
             connection.abort()

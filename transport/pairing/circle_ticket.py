@@ -106,7 +106,7 @@ def decode_ticket(text: str) -> Ticket:
     encoded = without_checksum(plain.removeprefix(PREFIX), "ticket")
     try:
         ticket = _DECODER.decode(encoded)
-    except (msgspec.DecodeError, UnicodeDecodeError):
+    except msgspec.DecodeError, UnicodeDecodeError:
         raise InvalidError("ticket", _complaint(encoded)) from None
     if msgspec.msgpack.encode(ticket) != encoded:
         raise InvalidError("ticket", _complaint(encoded))
@@ -122,7 +122,7 @@ def without_checksum(digits: str, field: str) -> bytes:
     """Return the bytes before the checksum, or raise `InvalidError`."""
     try:
         summed = base64.b32decode(digits.upper() + "=" * (-len(digits) % 8))
-    except (binascii.Error, ValueError):
+    except binascii.Error, ValueError:
         raise InvalidError(field, _INCOMPLETE) from None
     encoded, checksum = summed[:-CHECKSUM_BYTES], summed[-CHECKSUM_BYTES:]
     if _checksum(encoded) != checksum or _digits(summed) != digits:

@@ -115,7 +115,7 @@ def parse_invitation(text: str) -> PastedInvitation | None:
         raise InvalidError("code", _FOR_A_CIRCLE)
     try:
         return _DECODER.decode(without_checksum(found[prefix.end() :], "code"))
-    except (msgspec.DecodeError, UnicodeDecodeError):
+    except msgspec.DecodeError, UnicodeDecodeError:
         raise InvalidError("code", _TOO_NEW) from None
 
 

@@ -37,7 +37,7 @@ def check_joiner_message(message: bytes) -> None:
         raise MalformedError(_INVALID)
     try:
         spake2.ed25519_basic.bytes_to_element(message[1:])
-    except (spake2.ed25519_basic.NotOnCurve, ValueError):
+    except spake2.ed25519_basic.NotOnCurve, ValueError:
         raise MalformedError(_INVALID) from None
 
 

@@ -86,5 +86,5 @@ def read_content(content: bytes, kind: type[_Content]) -> _Content:
     """Return the JSON in a frame, or raise `MalformedError`."""
     try:
         return msgspec.json.decode(content, type=kind)
-    except (msgspec.MsgspecError, UnicodeError, RecursionError):
+    except msgspec.MsgspecError, UnicodeError, RecursionError:
         raise MalformedError(_COMPLAINT) from None

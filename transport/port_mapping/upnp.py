@@ -161,7 +161,7 @@ async def _outer_ip(service: UpnpService) -> IPv4Address:
     try:
         answer = await service.action("GetExternalIPAddress").async_call()
         return IPv4Address(answer.get("NewExternalIPAddress"))
-    except (UpnpActionError, ValueError):
+    except UpnpActionError, ValueError:
         return IPv4Address(0)
 
 

@@ -113,7 +113,7 @@ class Attendance:
             async with asyncio.timeout(REPLY_SECONDS):
                 await self._send(call)
                 return await self._waiting[call.id]
-        except (TimeoutError, LinkClosedError):
+        except TimeoutError, LinkClosedError:
             return None
         finally:
             del self._waiting[call.id]

@@ -38,7 +38,7 @@ class TunnelConnector(BaseConnector):
         try:
             async with asyncio.timeout(TUNNEL_SECONDS):
                 tunnel = await _open_tunnel(proxy, relay)
-        except (OSError, EOFError, UnicodeError, asyncio.LimitOverrunError):
+        except OSError, EOFError, UnicodeError, asyncio.LimitOverrunError:
             raise RelayError(RelayFailure.PROXY) from None
         try:
             _transport, handler = await loop.create_connection(

@@ -75,7 +75,7 @@ def load_extension(connection: apsw.Connection) -> bool:
             connection.load_extension(str(Path(package.origin).with_name("vec0")))
         finally:
             connection.enable_load_extension(enable=False)
-    except (AttributeError, apsw.Error):  # SQLite can be built without extensions
+    except AttributeError, apsw.Error:  # SQLite can be built without extensions
         return False
     return True
 

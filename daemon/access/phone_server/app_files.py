@@ -98,7 +98,7 @@ def check_host(address: str) -> None:
             address + _MANIFEST, timeout=_ASK_SECONDS, context=client_context()
         ) as answer:
             is_there = _is_ours(answer.read(_MANIFEST_BYTES))
-    except (OSError, HTTPException, ValueError):
+    except OSError, HTTPException, ValueError:
         is_there = False
     if not is_there:
         message = Message(

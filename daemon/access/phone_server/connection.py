@@ -74,7 +74,7 @@ class PhoneConnection:
                         frame = await self._receive()
                     if tunnel:
                         tunnel.receive(*frame)
-        except* (OSError, PeerError):
+        except* OSError, PeerError:
             pass
 
     async def refuse(self) -> None:

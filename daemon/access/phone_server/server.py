@@ -234,7 +234,7 @@ class PhoneServer(MeshListener):
                 async with api_as(self._api_port, self._phones.token(seat)) as api:
                     standing = partial(self._standing, seat)
                     await connection.serve(standing, None if seat.is_ended else api)
-        except (OSError, PeerError):
+        except OSError, PeerError:
             pass
         except Exception as error:  # noqa: BLE001  # it ends only this link
             report_fault("a phone's connection", error)

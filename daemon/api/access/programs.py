@@ -242,7 +242,7 @@ async def add_program(
     )
     try:
         file = await asyncio.to_thread(keep_program_token, home, name, added.token)
-    except (StoreError, OSError):
+    except StoreError, OSError:
         access.programs.remove(added.program.id)
         raise
     await access.store()

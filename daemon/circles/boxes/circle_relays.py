@@ -66,7 +66,7 @@ def relays_in(addresses: Iterable[str]) -> list[CircleRelay]:
         try:
             invitation = parse_relay_invitation(text)
             allowance = bytes.fromhex(invitation.code)
-        except (InvalidError, ValueError):
+        except InvalidError, ValueError:
             continue
         if len(allowance) == KEY_BYTES:
             found.append(CircleRelay(invitation.address, allowance))

@@ -79,7 +79,7 @@ class BoxContents:
             try:
                 found = self._keys.open(item)
                 opened[ItemKind(found.kind)][item.name] = found.content
-            except (PeerError, ValueError):
+            except PeerError, ValueError:
                 continue  # a member of the circle corrupted it
         gone: set[bytes] = set()
         for kind in sorted(opened):

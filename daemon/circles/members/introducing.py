@@ -113,7 +113,7 @@ class CircleIntroductions:
             removal = removed_devices(roster).get((card.author, card.device))
             if not member.is_removed and removal is None:
                 await self._records.keep(ItemKind.CARD, [asked.card])
-        except (PeerError, StoreError):
+        except PeerError, StoreError:
             return None
         shown = self._records.roster.statements
         if removal is not None:

@@ -150,7 +150,7 @@ async def join_at_topic(
         while isinstance(action, AskCircle):
             try:
                 action = joining.receive(await routes.ask(action.message))
-            except (PostError, PeerError):
+            except PostError, PeerError:
                 message = why_unanswered(internet, ticket.addresses)
                 raise NobodyAnswersError(message) from None
     if isinstance(action, CircleJoinFailed):

@@ -138,7 +138,7 @@ class GuestRound:
             encoded = await founder_visit.fetch_report(relay)
             try:
                 return msgspec.json.decode(encoded, type=GuestReport)
-            except (msgspec.DecodeError, UnicodeDecodeError):
+            except msgspec.DecodeError, UnicodeDecodeError:
                 raise RelayError(RelayFailure.MALFORMED) from None
 
     async def votes(self) -> AsyncGenerator[list[tuple[GuestVote, bool]], None]:

@@ -126,7 +126,7 @@ class NodeKeyType(click.ParamType[str]):
             if incomplete and not items(found):
                 worded: Query = {"q": incomplete, "mode": "text", "limit": _OFFERED}
                 found = client.get("/v1/search", worded)
-        except (FractalityError, OSError):
+        except FractalityError, OSError:
             return []
         return [
             CompletionItem(node["key"], help=label_of(node))

@@ -383,7 +383,7 @@ def _attention(session: Session) -> list[Finding]:
     try:
         client = connect(session.home, _ANSWER_SECONDS, space=session.shared_id)
         entries = fetch_attention(client)
-    except (FractalityError, OSError):  # other findings tell why
+    except FractalityError, OSError:  # other findings tell why
         return []
     return [
         Finding(

@@ -129,7 +129,7 @@ def _embeddings(session: Session) -> dict[str, Any]:
     """Return the daemon's embedding status; empty if it is not running."""
     try:
         found: dict[str, Any] = session.client().get("/v1/status")
-    except (DaemonAbsentError, ProblemError):
+    except DaemonAbsentError, ProblemError:
         return {}
     embeddings: dict[str, Any] = found.get("embeddings", {})
     return embeddings

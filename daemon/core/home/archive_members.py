@@ -52,7 +52,7 @@ class ArchiveMembers:
         self._file.seek(at)
         try:
             member = tarfile.TarInfo.fromtarfile(self._tar)
-        except (tarfile.TarError, ValueError):
+        except tarfile.TarError, ValueError:
             return None
         name = _OWN_NAME.search(member.name[-_NAME.stop :])
         if name and member.isreg() and member.offset_data + member.size <= self._size:

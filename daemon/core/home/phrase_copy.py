@@ -30,7 +30,7 @@ def read_phrase_copy(home: Path, key: bytes) -> str | None:
         held = read_small(home / PHRASE_NAME, is_secret=False)
         salt, wrapped = held[:_SALT_BYTES], held[_SALT_BYTES:]
         return new_phrase(unwrap_key(key, _PURPOSE, salt, wrapped))
-    except (KeyUnavailableError, ForgedError):
+    except KeyUnavailableError, ForgedError:
         return None
 
 

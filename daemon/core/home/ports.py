@@ -24,7 +24,7 @@ class KeptPorts(msgspec.Struct, frozen=True):
         """Read a home's ports; the default ones if the file is missing or damaged."""
         try:
             return msgspec.json.decode((home / PORTS_NAME).read_bytes(), type=cls)
-        except (OSError, ValueError, msgspec.DecodeError):
+        except OSError, ValueError, msgspec.DecodeError:
             return cls()
 
     def keep(self, home: Path) -> None:

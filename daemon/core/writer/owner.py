@@ -269,7 +269,7 @@ class Owner:
         """Run one step of work; return whether it succeeded."""
         try:
             step()
-        except (RefusedError, PeerError):
+        except RefusedError, PeerError:
             return False  # the caller gets the error; the store is unchanged
         except Exception as error:  # noqa: BLE001  # the caller gets it
             # A failed commit is rolled back completely, so it is safe to continue.

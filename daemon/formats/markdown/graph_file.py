@@ -114,7 +114,7 @@ class GraphFile:
                     file = files.decode(line)
                     self.files[folded(file.file)] = NodeKey(file.key)
                     self.paths[file.key] = file.file
-        except (msgspec.MsgspecError, UnicodeError, RecursionError):
+        except msgspec.MsgspecError, UnicodeError, RecursionError:
             raise InvalidError(
                 GRAPH_FILE,
                 Message("import.note_line_damaged", "the line of a note is damaged"),

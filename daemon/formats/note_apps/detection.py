@@ -191,7 +191,7 @@ class NoteFinder:
         """Report the fields that an app has added to a TextBundle's `info.json`."""
         try:
             fields = msgspec.json.decode(b"".join(file.chunks), type=dict[str, object])
-        except (msgspec.DecodeError, UnicodeError, RecursionError):
+        except msgspec.DecodeError, UnicodeError, RecursionError:
             self._conversion.unconverted.add("info.json")
         else:
             self._conversion.unconverted.add_fields(fields, _BUNDLE_FIELDS)

@@ -190,7 +190,7 @@ def _local_time(text: str, zone: str, *, has_time: bool) -> str:
         return text
     try:
         time = datetime.fromtimestamp(time_ms / 1000, ZoneInfo(zone))
-    except (KeyError, ValueError, OSError, OverflowError):
+    except KeyError, ValueError, OSError, OverflowError:
         return f"{format_time(time_ms)[:16].replace('T', ' ')} UTC"
     return f"{time:%Y-%m-%d %H:%M}" if has_time else f"{time:%Y-%m-%d}"
 

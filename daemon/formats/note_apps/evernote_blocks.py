@@ -108,7 +108,7 @@ def _put_event(block: Element, content: str) -> bool:
     """Write an event into its block; return whether it could be read."""
     try:
         event = msgspec.json.decode(content, type=_Event)
-    except (msgspec.MsgspecError, RecursionError):
+    except msgspec.MsgspecError, RecursionError:
         return False
     times = [format_time(e) for e in (event.start, event.end) if 0 < e <= MAX_TIME_MS]
     shown = (e[:10] if event.is_all_day else f"{e[:10]} {e[11:16]} UTC" for e in times)

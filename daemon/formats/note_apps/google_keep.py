@@ -98,7 +98,7 @@ def keep_note(content: bytes) -> KeepNote | None:
         return None
     try:
         return msgspec.json.decode(text, type=KeepNote, strict=False)
-    except (msgspec.MsgspecError, RecursionError):
+    except msgspec.MsgspecError, RecursionError:
         return None
 
 
@@ -146,7 +146,7 @@ def _count_fields(file: WaitingFile, conversion: Conversion) -> None:
     unconverted = conversion.unconverted
     try:
         fields: dict[str, Any] = msgspec.json.decode(_decoded(file.content.read()))
-    except (msgspec.MsgspecError, RecursionError):  # such as a number out of range
+    except msgspec.MsgspecError, RecursionError:  # such as a number out of range
         unconverted.add(posixpath.basename(file.path))
         return
     unconverted.add_fields(fields, KeepNote.__struct_encode_fields__)
@@ -180,7 +180,7 @@ def _time(microseconds: object) -> int:
     text = str(microseconds)[:40]
     try:
         number = int(float(text))
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return read_time(text) or 0
     # Other tools write these files, too: with milliseconds, or with seconds.
     times = (number // 1000, number, number * 1000)

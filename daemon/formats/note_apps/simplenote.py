@@ -49,7 +49,7 @@ def convert_simplenote(conversion: Conversion) -> Iterator[ArchivedFile]:
         text = conversion.held[path].content.read().decode("utf-8-sig", "replace")
         export = msgspec.json.decode(text, type=_Export)
         fields = msgspec.json.decode(text, type=_Fields).active_notes
-    except (msgspec.MsgspecError, RecursionError):
+    except msgspec.MsgspecError, RecursionError:
         return  # the copies are read instead
     for each in [*conversion.held]:
         is_copy = each.startswith(path.removesuffix(_FILE)) and each.endswith(".txt")

@@ -107,7 +107,7 @@ class XmindTopic(msgspec.Struct, gc=False):
             found = msgspec.json.decode(given, type=_Formatted | None)
             content = found.content if found else ""
             return content if isinstance(content, str) else content.html()
-        except (msgspec.MsgspecError, RecursionError):
+        except msgspec.MsgspecError, RecursionError:
             unconverted.add("notes.html")
             return ""
 
@@ -117,7 +117,7 @@ class XmindTopic(msgspec.Struct, gc=False):
             if each.provider in xmind_fields.TASKS and each.content:
                 try:
                     found = msgspec.json.decode(each.content, type=_Task)
-                except (msgspec.MsgspecError, RecursionError):
+                except msgspec.MsgspecError, RecursionError:
                     unconverted.add(each.provider)
                     continue
                 return found if isinstance(found, dict) else _merged(found)

@@ -267,7 +267,7 @@ class LateSaves:
         self._baseline.put(missing, is_stored=True)
         try:
             self._disk.move(there.path, aside, content_digest(saved))
-        except (BlockedFileError, NameRefusedError):
+        except BlockedFileError, NameRefusedError:
             return []
         except NoteChangedError:
             pass  # the next round takes the new save

@@ -303,7 +303,7 @@ class NotesDisk:
             raise BlockedFileError(LINKED)
         try:
             os.lstat(whole)
-        except (FileNotFoundError, NotADirectoryError):
+        except FileNotFoundError, NotADirectoryError:
             if any(map(self.has, foreign_files.placeholders_of(path))):
                 raise BlockedFileError(foreign_files.PLACEHOLDER) from None
             if not is_new and path in self._moved:
@@ -728,7 +728,7 @@ class NotesDisk:
             for each in (path, *folders_of(path)):
                 try:
                     mode = os.lstat(self._at(each)).st_mode
-                except (FileNotFoundError, NotADirectoryError):
+                except FileNotFoundError, NotADirectoryError:
                     continue
                 if not (stat.S_ISREG(mode) if each == path else stat.S_ISDIR(mode)):
                     message = "Something else has the name of a note, or of its folder."

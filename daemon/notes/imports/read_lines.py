@@ -50,7 +50,7 @@ def read(chunks: Iterable[bytes]) -> Iterator[Part]:
         try:
             kind, record = _LINE.decode(line or b"")
             found: Part = _DECODERS[kind].decode(record)
-        except (msgspec.MsgspecError, KeyError, UnicodeError, RecursionError):
+        except msgspec.MsgspecError, KeyError, UnicodeError, RecursionError:
             raise InvalidError(
                 "body",
                 Message(

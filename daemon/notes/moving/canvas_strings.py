@@ -41,7 +41,7 @@ def card_strings(canvas: str) -> Iterator[CardString]:
     """Yield the strings of all cards; none if the text is not JSON."""
     try:
         msgspec.json.decode(canvas.removeprefix("\ufeff"))
-    except (msgspec.MsgspecError, RecursionError):
+    except msgspec.MsgspecError, RecursionError:
         return
     names: list[str] = []  # the current field of each open object or array
     for token in _TOKEN.finditer(canvas):

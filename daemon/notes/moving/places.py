@@ -72,7 +72,7 @@ class NewFilePlaces:
             found = msgspec.convert(
                 (self._fields.get(name) or {}) | newer, VaultSettings
             )
-        except (msgspec.ValidationError, TypeError):
+        except msgspec.ValidationError, TypeError:
             return VaultSettings()
         return replace(
             found,

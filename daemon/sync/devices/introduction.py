@@ -141,7 +141,7 @@ class Introductions:
             plain = open_sealed(self._identity.hpke_seed, info, sealed)
             asked = read_msgpack(_ASKED_DECODER, plain, COMPLAINT)
             await self._receive_some(asked, source)
-        except (PeerError, StoreError):
+        except PeerError, StoreError:
             return None
         device, roster = DeviceId(asked.device), self._roster()
         member = roster.member(device)

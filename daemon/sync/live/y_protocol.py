@@ -98,7 +98,7 @@ def decode_message(data: bytes) -> YMessage:
         raise MalformedError("message: larger than allowed")
     try:
         message, at = _read_message(data)
-    except (IndexError, UnicodeDecodeError):
+    except IndexError, UnicodeDecodeError:
         raise MalformedError("message: cut short, or text that is not UTF-8") from None
     if at != len(data):
         raise MalformedError("message: bytes follow its end")
@@ -127,7 +127,7 @@ def decode_presences(data: bytes) -> tuple[YPresence, ...]:
         raise MalformedError("presence: larger than allowed")
     try:
         return _read_presences(data)
-    except (IndexError, UnicodeDecodeError):
+    except IndexError, UnicodeDecodeError:
         raise MalformedError("presence: cut short, or text that is not UTF-8") from None
 
 

@@ -295,7 +295,7 @@ class _Attempt(msgspec.Struct, frozen=True):
                 return await self.applicant.deps.post(
                     self.inviter, HANDLER_NAME, message
                 )
-            except (PostError, RelayError):
+            except PostError, RelayError:
                 await asyncio.sleep(self.applicant.deps.repeat_seconds)
         raise PairingLostError(join_messages((_SILENT, _AGAIN)))
 

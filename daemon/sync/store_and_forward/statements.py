@@ -64,7 +64,7 @@ async def ask_statements(
                 if has_all and is_kept:
                     await link.send(encode(Bye(Farewell.CLOSING)))
                     return found
-    except (TimeoutError, LinkClosedError):
+    except TimeoutError, LinkClosedError:
         raise RelayError(RelayFailure.BROKE_OFF) from None
     except PeerError:
         raise RelayError(RelayFailure.MALFORMED) from None

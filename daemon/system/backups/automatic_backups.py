@@ -61,7 +61,7 @@ def backed_up_device(home: Path) -> BackedUpDevice | None:
     try:
         noted = (home / LAST_AUTOMATIC_NAME).read_bytes()
         return msgspec.json.decode(noted, type=BackedUpDevice)
-    except (OSError, msgspec.DecodeError):
+    except OSError, msgspec.DecodeError:
         return None
 
 

@@ -223,8 +223,8 @@ def _meaning(config: Config) -> str:
         return f"on; the model is in {folder}"
     return (
         f"on, with the slow encoder; the model is in {folder}. onnxruntime cannot be"
-        " loaded, so embedding takes about three times as long. It needs Python 3.14"
-        " or older, and is not built for Intel Macs or musl"
+        " loaded, so embedding takes about three times as long. It is not built for"
+        " Python 3.15, Intel Macs or musl"
     )
 
 
@@ -288,7 +288,7 @@ def _daemon(home: Path) -> str:
 def _service(manager: ServiceManager) -> str:
     try:
         told = service.status(manager)
-    except (NotFoundError, ConflictError):
+    except NotFoundError, ConflictError:
         return (
             "not installed for this home; install it with: fractality service install"
         )

@@ -72,7 +72,7 @@ class SpaceRestorer(msgspec.Struct, frozen=True):
                 _set_aside(self.home, space)
             try:
                 found.append(self.restore(space, entropy, None))
-            except (DamagedError, WrongKeyError):
+            except DamagedError, WrongKeyError:
                 found.append(RestoredSpace(space, space, fault=LACKING))
         return found
 

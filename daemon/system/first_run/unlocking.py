@@ -66,6 +66,6 @@ async def key_by_passphrase(home: Path, passphrase: str) -> StoreKey:
     try:
         key = await asyncio.to_thread(open_key, home, lambda: passphrase)
         await asyncio.to_thread(verify_key, home, key.key)
-    except (KeyUnavailableError, WrongKeyError):
+    except KeyUnavailableError, WrongKeyError:
         raise InvalidError("passphrase", _WRONG) from None
     return key

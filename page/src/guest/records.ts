@@ -3,8 +3,8 @@
 // A relay in a hall is often reached by plain HTTP, where browsers offer no `crypto.subtle`.
 
 import { getPublicKey, hashes, sign } from "@noble/ed25519";
-import { sha256, sha512 } from "@noble/hashes/sha2";
-import { bytesToHex, hexToBytes, randomBytes, utf8ToBytes } from "@noble/hashes/utils";
+import { sha256, sha512 } from "@noble/hashes/sha2.js";
+import { bytesToHex, hexToBytes, randomBytes, utf8ToBytes } from "@noble/hashes/utils.js";
 import type { Stance } from "../api/schema.ts";
 
 hashes.sha512 = sha512 as NonNullable<typeof hashes.sha512>;

@@ -3,8 +3,8 @@
 // Browsers write all addresses into a file that is not encrypted, and names can say much. So an
 // address has the hash of a thought's key, and for other names a token that only this tab knows.
 
-import { blake2b } from "@noble/hashes/blake2";
-import { bytesToHex } from "@noble/hashes/utils";
+import { blake2b } from "@noble/hashes/blake2.js";
+import { bytesToHex } from "@noble/hashes/utils.js";
 
 /** The screen, then its further names, such as the key of a thought. */
 export type Place = readonly [screen: string, ...names: string[]];

@@ -306,7 +306,7 @@ def _has_stopped(pid: int) -> bool:
         states = [
             each.read_text() for each in Path(f"/proc/{pid}/task").glob("*/status")
         ]
-    except (FileNotFoundError, ProcessLookupError):  # a thread has just ended
+    except FileNotFoundError, ProcessLookupError:  # a thread has just ended
         return False
     return all("\nState:\tT " in each for each in states)
 

@@ -63,7 +63,7 @@ def parse(file: ArchivedFile) -> Note | None:
     try:
         front, body = front_matter.split(file.content.decode())
         fields = front_matter.decode(front or "")
-    except (UnicodeDecodeError, InvalidError):
+    except UnicodeDecodeError, InvalidError:
         return None
     block = fields.pop(_FIELD, None)
     if not isinstance(block, dict) or not {"key", "more_edges_of"} & block.keys():

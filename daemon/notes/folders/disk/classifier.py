@@ -113,7 +113,7 @@ class PathClassifier(msgspec.Struct, frozen=True):
         kind: EntryKind | None = None
         try:
             kind = _kind_of(os.lstat(whole).st_mode)
-        except (FileNotFoundError, NotADirectoryError):
+        except FileNotFoundError, NotADirectoryError:
             pass
         except OSError as error:
             if error.errno not in REFUSED_NAMES:

@@ -372,7 +372,6 @@ def unpack(stream: Readable, folder: Path) -> Unpacked:
         with tarfile.open(fileobj=cast("IO[bytes]", stream), mode="r|") as archive:
             for entry in archive:
                 content = archive.extractfile(entry) if entry.isfile() else None
-                # The library's own filters exist only since Python 3.11.4.
                 if content is None or not _stays_inside(entry.name):
                     message = (
                         "The archive was not unpacked to the end: it holds something"

@@ -140,7 +140,7 @@ def _inner_files(
         try:
             with open_member(archive, member) as part:
                 inner = open_zip(io.BytesIO(part.read(member.file_size)))
-        except (OSError, zipfile.BadZipFile):
+        except OSError, zipfile.BadZipFile:
             # It is listed as unreadable, so nothing that it held counts as deleted.
             notes.unreadable[member.filename] = DAMAGED
             continue

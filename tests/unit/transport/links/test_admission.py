@@ -59,7 +59,7 @@ def test_no_offer_is_ever_answered_twice_while_fresh(pauses: list[int]) -> None:
         session = number % 7
         try:
             admission.admit(offer(session), now)
-        except (ReplayedError, TooManyError):
+        except ReplayedError, TooManyError:
             continue
         assert now - admitted.get(session, -REMEMBERED_MS - 1) > REMEMBERED_MS
         admitted[session] = now

@@ -332,7 +332,7 @@ def test_a_replaced_file_keeps_its_extended_attributes(two, name):
     exchange(*two)
     try:
         os.setxattr(phone.folder / name, "user.xdg.tags", b"red")
-    except (AttributeError, OSError):
+    except AttributeError, OSError:
         pytest.skip("this system or disk has no extended attributes")
     laptop.write(name, "black")
     exchange(*two)
