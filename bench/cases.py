@@ -5,7 +5,7 @@ import time
 from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import Final, TypeVar
+from typing import Final
 from urllib.parse import quote
 
 from bench.generator import Vocabulary, batch_lines, key, node_lines
@@ -17,8 +17,6 @@ from crdt.read_model.graph_reader import GraphReader
 from crdt.read_model.saved_index import load_index
 from crdt.store.database import Database
 from daemon.core.home.setup import initialise, open_key
-
-Item = TypeVar("Item")
 
 _MEGABYTE: Final = 1_000_000
 _STARTS: Final = 10
@@ -196,7 +194,9 @@ def _timed(case: Callable[[], object], count: int, scale: float) -> list[float]:
     return values
 
 
-def _timed_with(case: Callable[[Item], object], items: Sequence[Item]) -> list[float]:
+def _timed_with[Item](
+    case: Callable[[Item], object], items: Sequence[Item]
+) -> list[float]:
     """Return how many microseconds the call with each item took."""
     upcoming = iter(items)
     return _timed(lambda: case(next(upcoming)), len(items), 1e6)

@@ -7,7 +7,7 @@ import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import Final, TypeVar
+from typing import Final
 
 from bench.contributions import DIMENSION
 from bench.report import Figure, spread
@@ -31,8 +31,6 @@ from daemon.circles.records.opening import begin_circle, open_circle
 from daemon.circles.records.records import CircleRecords
 from daemon.core.clocks import Clocks
 
-Found = TypeVar("Found")
-
 LARGEST: Final = 10_000
 _BATCH: Final = 64
 """Roughly the number of records in one sync message."""
@@ -53,7 +51,7 @@ class UnservedStore:
     def __init__(self, connection: Connection) -> None:
         self._connection = connection
 
-    async def read(self, read: Callable[[Connection], Found]) -> Found:
+    async def read[Found](self, read: Callable[[Connection], Found]) -> Found:
         """Call `read` with the database connection, and return its result."""
         with store_errors():
             return read(self._connection)

@@ -336,7 +336,7 @@ def _of_graph(nodes: int) -> Iterator[Figure]:
         yield from measure_vectors(home, nodes, _SEED)
 
 
-def _figures(group: Group) -> Generator[Figure, None, None]:
+def _figures(group: Group) -> Generator[Figure]:
     for benchmark in group.benchmarks:
         yield from benchmark()
 

@@ -14,7 +14,7 @@ import sys
 import time
 from collections.abc import AsyncIterator, Callable, Sequence
 from contextlib import AsyncExitStack
-from typing import TYPE_CHECKING, Final, TypeVar, cast
+from typing import TYPE_CHECKING, Final, cast
 
 import apsw
 import numpy as np
@@ -41,7 +41,6 @@ from transport.relay.sharing import visiting_open_relay
 if TYPE_CHECKING:
     from daemon.circles.records.records import CircleRecords
 
-Found = TypeVar("Found")
 
 _MEMBERS: Final = 128
 _WINDOW_SECONDS: Final = PACE.check_delays[1] + PACE.gather + 1
@@ -77,7 +76,7 @@ class _Records:
             identities = [each for each in ordered if each in identities]
         return [self._items[each] for each in identities]
 
-    async def read(self, read: Callable[[apsw.Connection], Found]) -> Found:
+    async def read[Found](self, read: Callable[[apsw.Connection], Found]) -> Found:
         return read(self._store)
 
     async def write(self, write: Callable[[apsw.Connection], None]) -> None:

@@ -21,7 +21,7 @@ from hashlib import sha256
 from math import comb
 from pathlib import Path
 from statistics import fmean
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
 
 from bench.public_data import ARGKP, POLIS_VOTES, DataParser
 from bench.report import machine
@@ -36,7 +36,7 @@ from consensus.records.vote import Vote, cast_vote
 from consensus.rule.parameters import Preset
 from consensus.rule.resonance import consensus
 
-Cast: TypeAlias = Mapping[bytes, Mapping[bytes, Stance]]
+type Cast = Mapping[bytes, Mapping[bytes, Stance]]
 """By voter, the stance on each statement."""
 POLIS_STANCES: Final = {"1": Stance.AFFIRM, "-1": Stance.DISSENT, "0": Stance.PASS}
 _TOPICS_OF_A_CIRCLE: Final = 4

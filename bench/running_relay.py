@@ -173,7 +173,7 @@ class RelayCost(msgspec.Struct, frozen=True):
     kilobytes: float
     visits: float
 
-    def since(self, before: "RelayCost") -> "RelayCost":
+    def since(self, before: RelayCost) -> RelayCost:
         """Return the resource use since an earlier reading."""
         return RelayCost(
             self.seconds - before.seconds,

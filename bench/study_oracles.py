@@ -15,11 +15,11 @@ import re
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from itertools import permutations
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
-Pair: TypeAlias = tuple[int, int]
+type Pair = tuple[int, int]
 _SEEN_CHARACTERS: Final = 280
 _LEAST_WORDS: Final = 25
 _RANDOM_PAIRS: Final = 6_000

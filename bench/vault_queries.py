@@ -140,7 +140,7 @@ class Vault:
             for link in _LINK.finditer(text)
         }
 
-    def described_by(self, other: "Vault") -> Iterator[Query]:
+    def described_by(self, other: Vault) -> Iterator[Query]:
         """Yield the first sentences of another vault's notes with the same names.
 
         The words of the name are left out.

@@ -177,7 +177,7 @@ async def _store(
         write_excerpt(post, 1, text[:1000])
         for post, text in zip(posts, texts, strict=True)
     ]
-    notes = map(write_whole_note, excerpts, texts)
+    notes = map(write_whole_note, excerpts, texts, strict=True)
     signed = {
         ItemKind.CONTRIBUTION: [e.encoded + sign_contribution(key, e) for e in posts],
         ItemKind.EXCERPT: [e.encoded + sign_excerpt(key, e) for e in excerpts],

@@ -5,14 +5,14 @@ changes a model's vectors, and on nothing else: not on its folder, not on its na
 """
 
 import hashlib
-from typing import Final, Literal, TypeAlias
+from typing import Final, Literal
 
 import msgspec
 
 TAG_BYTES: Final = 8
 MAX_DIMENSION: Final = 1_024
 """The maximum vector length; dot products of longer vectors would not be exact."""
-Pooling: TypeAlias = Literal["mean", "cls"]
+type Pooling = Literal["mean", "cls"]
 POOLING: Final = "mean"
 NORMALISATION: Final = "l2"
 

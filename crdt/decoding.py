@@ -4,23 +4,22 @@ Rule: a record that is signed, or named by its hash, has exactly one valid (cano
 encoding. Otherwise two hashes could name the same content.
 """
 
-from typing import Annotated, TypeAlias, TypeVar
+from typing import Annotated
 
 import msgspec
 
 from crdt.errors import MalformedError
 
-Bytes8: TypeAlias = Annotated[bytes, msgspec.Meta(min_length=8, max_length=8)]
-Bytes16: TypeAlias = Annotated[bytes, msgspec.Meta(min_length=16, max_length=16)]
+type Bytes8 = Annotated[bytes, msgspec.Meta(min_length=8, max_length=8)]
+type Bytes16 = Annotated[bytes, msgspec.Meta(min_length=16, max_length=16)]
 """Ids of devices and spaces, and random names."""
-Bytes32: TypeAlias = Annotated[bytes, msgspec.Meta(min_length=32, max_length=32)]
+type Bytes32 = Annotated[bytes, msgspec.Meta(min_length=32, max_length=32)]
 """Keys, and hashes by SHA-256."""
-Bytes64: TypeAlias = Annotated[bytes, msgspec.Meta(min_length=64, max_length=64)]
+type Bytes64 = Annotated[bytes, msgspec.Meta(min_length=64, max_length=64)]
 """Signatures, and digests of a graph."""
-Value = TypeVar("Value")
 
 
-def read_msgpack(
+def read_msgpack[Value](
     decoder: msgspec.msgpack.Decoder[Value],
     encoded: bytes | memoryview,
     complaint: str,
@@ -33,7 +32,7 @@ def read_msgpack(
         raise MalformedError(complaint) from None
 
 
-def read_record(
+def read_record[Value](
     decoder: msgspec.msgpack.Decoder[Value],
     encoded: bytes,
     what: str,

@@ -5,7 +5,7 @@ Specification: docs/protocol/sync.md. A device that is not in a vector counts as
 
 import hashlib
 from collections.abc import Collection, Iterator, Mapping, Set
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -19,10 +19,10 @@ NO_HASH: Final = bytes(HASH_BYTES)
 MARK_BYTES: Final = 16
 """Length of the hash prefix that identifies an envelope."""
 
-VersionVector: TypeAlias = Mapping[DeviceId, int]
+type VersionVector = Mapping[DeviceId, int]
 """The number of envelopes by device."""
 EMPTY_VECTOR: Final[VersionVector] = {}
-LastEnvelope: TypeAlias = tuple[DeviceId, int] | None
+type LastEnvelope = tuple[DeviceId, int] | None
 """(device, sequence) of the envelope with the last change of a node. The sequence is 0
 while the change is not sealed. None if no envelope is noted."""
 

@@ -151,7 +151,7 @@ def _run_home(home: Path, read_config: Callable[[], Config]) -> int:
 
 
 def _serve_unless_damaged(
-    home: Path, key: StoreKey, begin: "_Start | None"
+    home: Path, key: StoreKey, begin: _Start | None
 ) -> DamagedHome | None:
     """Serve until stopped. Return a damaged home, if it has an automatic backup."""
     try:

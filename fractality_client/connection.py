@@ -28,7 +28,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from functools import cached_property
 from pathlib import Path
 from types import TracebackType
-from typing import Any, Final, Self, TypeAlias
+from typing import Any, Final, Self
 from urllib.parse import quote, urlencode
 
 import msgspec
@@ -38,9 +38,9 @@ from fractality_client.confidential import Confidential
 from fractality_client.errors import FractalityError
 
 _END_SECONDS: Final = 1.0
-Document: TypeAlias = dict[str, Any]
+type Document = dict[str, Any]
 """A JSON object as the API answers it."""
-Query: TypeAlias = Mapping[str, str | int | float | bool | None]
+type Query = Mapping[str, str | int | float | bool | None]
 """Query parameters; those that are None are left out."""
 
 LOOPBACK: Final = "127.0.0.1"

@@ -9,7 +9,7 @@ from collections.abc import Generator, Iterator, Mapping
 from contextlib import contextmanager
 from datetime import date
 from pathlib import Path
-from typing import Any, Final, Literal, Self, TypeVar, overload
+from typing import Any, Final, Literal, Self, overload
 from urllib.parse import quote
 
 import msgspec
@@ -34,7 +34,6 @@ from fractality_client.tokens import read_program_token
 
 TOKEN_VARIABLE: Final = "FRACTALITY_TOKEN"  # noqa: S105  # the name of the variable
 _UNKNOWN_TYPE: Final = "application/octet-stream"
-Answer = TypeVar("Answer")
 
 
 class GrantedAccess(msgspec.Struct, frozen=True):
@@ -412,7 +411,7 @@ class GraphClient:
                 return
             since = page.position
 
-    def events(self, after: int | None = None) -> Generator[NumberedEvent, None, None]:
+    def events(self, after: int | None = None) -> Generator[NumberedEvent]:
         """Yield events as they happen, first the past ones after number `after`.
 
         They come without end. Close the generator to end the connection.
@@ -438,7 +437,7 @@ class GraphClient:
         answer = self._send(method, path, content)
         return msgspec.json.decode(answer) if answer else None
 
-    def _ask(
+    def _ask[Answer](
         self,
         kind: type[Answer],
         method: str,

@@ -8,9 +8,9 @@ and the names of its values; its English may be reworded.
 
 from collections.abc import Mapping, Sequence
 from enum import ReprEnum
-from typing import Any, Self, TypeAlias
+from typing import Any, Self
 
-MessageValue: TypeAlias = "str | int | Message"
+type MessageValue = "str | int | Message"
 
 
 class Message(str):

@@ -11,11 +11,11 @@ class CodedMessage(msgspec.Struct, frozen=True):
     """A text for people, with the code and the values from which it was made."""
 
     code: str
-    values: dict[str, "str | int | CodedMessage"]
+    values: dict[str, str | int | CodedMessage]
     text: str
 
     @classmethod
-    def of(cls, message: Message) -> "CodedMessage":
+    def of(cls, message: Message) -> CodedMessage:
         """Return a message as the API sends it."""
         values = {
             name: cls.of(value) if isinstance(value, Message) else value
@@ -152,7 +152,7 @@ class Neighbour(msgspec.Struct, frozen=True):
     distance: int
     score: float | msgspec.UnsetType = msgspec.UNSET
     """Set if sorted by energy: the node's ATP times the strength of its link."""
-    edges: list["EdgeDocument"] | msgspec.UnsetType = msgspec.UNSET
+    edges: list[EdgeDocument] | msgspec.UnsetType = msgspec.UNSET
     """If requested: the edges between the start node and this one, in
     both directions.
     """

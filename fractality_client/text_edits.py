@@ -1,10 +1,10 @@
 """The small edits of a note's text that `POST /v1/nodes/{key}/edits` takes."""
 
-from typing import Annotated, TypeAlias
+from typing import Annotated
 
 import msgspec
 
-_Heading: TypeAlias = Annotated[str, msgspec.Meta(pattern=r"\S", max_length=4096)]
+type _Heading = Annotated[str, msgspec.Meta(pattern=r"\S", max_length=4096)]
 
 
 class _TextEdit(
@@ -33,4 +33,4 @@ class ReplaceText(_TextEdit, frozen=True, tag="replace"):
     """What takes its place; empty to delete it."""
 
 
-TextEdit: TypeAlias = AppendText | ReplaceText
+type TextEdit = AppendText | ReplaceText

@@ -11,7 +11,7 @@ import ipaddress
 import re
 from collections.abc import Iterable
 from enum import IntEnum
-from typing import Final, Self, TypeAlias
+from typing import Final, Self
 
 import msgspec
 
@@ -27,7 +27,7 @@ _LABEL: Final = re.compile(r"[a-z0-9_]([a-z0-9_-]*[a-z0-9_])?")
 _PORT: Final = re.compile(r"[1-9][0-9]{0,4}")
 _IPv4Like: Final = re.compile(r"[0-9.]+|0x[0-9a-f]*")
 
-IpAddress: TypeAlias = ipaddress.IPv4Address | ipaddress.IPv6Address
+type IpAddress = ipaddress.IPv4Address | ipaddress.IPv6Address
 
 
 class Reach(IntEnum):

@@ -75,7 +75,7 @@ class ContainedTasks:
         self._work = work
         self._group = asyncio.TaskGroup()
 
-    async def __aenter__(self) -> "ContainedTasks":
+    async def __aenter__(self) -> ContainedTasks:
         await self._group.__aenter__()
         return self
 

@@ -6,7 +6,7 @@ Another protocol number is a different error than malformed bytes: an update of 
 program helps only against the first.
 """
 
-from typing import Annotated, Final, TypeAlias, TypeVar
+from typing import Annotated, Final
 
 import msgspec
 
@@ -14,10 +14,7 @@ from crdt.decoding import read_msgpack
 from crdt.errors import MalformedError
 from transport.protocol import PROTOCOL, OtherProtocolError
 
-Message = TypeVar("Message")
-VersionText: TypeAlias = Annotated[
-    str, msgspec.Meta(pattern=r"^[0-9A-Za-z.+!-]{0,32}\Z")
-]
+type VersionText = Annotated[str, msgspec.Meta(pattern=r"^[0-9A-Za-z.+!-]{0,32}\Z")]
 """A human-readable software version; empty if unknown."""
 
 
@@ -25,7 +22,7 @@ def encode_message(message: msgspec.Struct, *, version: int = PROTOCOL) -> bytes
     return bytes([version]) + msgspec.msgpack.encode(message)
 
 
-def decode_message(
+def decode_message[Message](
     decoder: msgspec.msgpack.Decoder[Message],
     encoded: bytes,
     complaint: str,
@@ -41,7 +38,7 @@ def decode_message(
     return read_msgpack(decoder, memoryview(encoded)[1:], complaint)
 
 
-def decode_frame(
+def decode_frame[Message](
     decoder: msgspec.msgpack.Decoder[Message],
     encoded: bytes,
     *,

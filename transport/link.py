@@ -11,7 +11,7 @@ Specification: docs/protocol/link.md. Rules of this file:
 
 from collections.abc import Callable
 from enum import StrEnum
-from typing import Final, Literal, Protocol, TypeAlias
+from typing import Final, Literal, Protocol
 
 from crdt.errors import FractalityError
 from crdt.ids import DeviceId
@@ -22,7 +22,7 @@ STALL_MS: Final = 60_000
 GIVE_UP_MS: Final = 180_000
 """After this time without progress a session closes its link, to get a new one."""
 
-LinkKind: TypeAlias = Literal["webrtc", "tcp", "relay"]
+type LinkKind = Literal["webrtc", "tcp", "relay"]
 """The transports, best first. `relay` is a link to a relay, or through one."""
 
 

@@ -10,11 +10,9 @@ Rules of this file:
 """
 
 from collections import OrderedDict
-from typing import Final, Generic, TypeVar
+from typing import Final
 
 MAX_KEYS: Final = 4096
-
-Key = TypeVar("Key")
 
 
 class TokenBucket:
@@ -39,7 +37,7 @@ class TokenBucket:
         return True
 
 
-class TokenBuckets(Generic[Key]):
+class TokenBuckets[Key]:
     """A token bucket for each key, such as an address or an author."""
 
     def __init__(self, burst: float, per_second: float) -> None:

@@ -21,7 +21,7 @@ import asyncio
 from collections import deque
 from collections.abc import Awaitable, Callable, Iterable
 from contextlib import suppress
-from typing import Final, Generic, Protocol, TypeAlias, TypeVar
+from typing import Final, Protocol
 
 import msgspec
 
@@ -36,36 +36,28 @@ REST_SECONDS: Final = 0.005
 LOOK_SECONDS: Final = 0.5
 """The longest time between two checks in `wait_quiet`."""
 
-Frame = TypeVar("Frame")
-Action = TypeVar("Action")
-"""An action that a session requests, and that the `perform` callback executes."""
-Cause = TypeVar("Cause")
-"""The reason why a session ends."""
-_FrameIn = TypeVar("_FrameIn", contravariant=True)
-_ActionOut = TypeVar("_ActionOut", covariant=True)
-_CauseIn = TypeVar("_CauseIn", contravariant=True)
-Work: TypeAlias = Callable[[], Awaitable[Iterable[Action]]]
+type Work[Action] = Callable[[], Awaitable[Iterable[Action]]]
 """Reads or writes the store; returns the session's actions in response."""
 
 
-class RunnableSession(Protocol[_FrameIn, _ActionOut, _CauseIn]):
+class RunnableSession[FrameIn, ActionOut, CauseIn](Protocol):
     """One side of a session, as a state machine without I/O."""
 
     @property
     def due_ms(self) -> int | None:
         """The latest time to call `expire`, None if the session has ended."""
 
-    def receive(self, frame: _FrameIn, now_ms: int) -> Iterable[_ActionOut]:
+    def receive(self, frame: FrameIn, now_ms: int) -> Iterable[ActionOut]:
         """Handle a frame of the peer."""
 
-    def expire(self, now_ms: int) -> Iterable[_ActionOut]:
+    def expire(self, now_ms: int) -> Iterable[ActionOut]:
         """Handle all timeouts up to now."""
 
-    def end(self, cause: _CauseIn) -> Iterable[_ActionOut]:
+    def end(self, cause: CauseIn) -> Iterable[ActionOut]:
         """End the session from this side, and tell the peer."""
 
 
-class Faults(msgspec.Struct, Generic[Cause], frozen=True):
+class Faults[Cause](msgspec.Struct, frozen=True):
     """The causes, in the session's own type, with which the runner can end it."""
 
     peer_older: Cause
@@ -75,7 +67,7 @@ class Faults(msgspec.Struct, Generic[Cause], frozen=True):
     disk_full: Cause
 
 
-class SessionRunner(Generic[Frame, Action, Cause]):
+class SessionRunner[Frame, Action, Cause]:
     """Runs one session over one link, until either ends."""
 
     def __init__(
@@ -252,7 +244,7 @@ class SessionRunner(Generic[Frame, Action, Cause]):
             loop = asyncio.get_running_loop()
             self._timer = loop.call_later(seconds, self._is_due.set)
 
-    async def _send(self, queue: "_SendQueue", *, is_bulk: bool) -> None:
+    async def _send(self, queue: _SendQueue, *, is_bulk: bool) -> None:
         while True:
             await self._link.send(await queue.take(), is_bulk=is_bulk)
             queue.sent()

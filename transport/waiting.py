@@ -2,9 +2,7 @@
 
 import asyncio
 from collections.abc import Coroutine, Iterable
-from typing import Any, TypeVar
-
-Answer = TypeVar("Answer")
+from typing import Any
 
 
 async def wait_at_most(event: asyncio.Event, seconds: float | None) -> bool:
@@ -21,7 +19,7 @@ async def wait_at_most(event: asyncio.Event, seconds: float | None) -> bool:
         return event.is_set()
 
 
-async def first_answer(
+async def first_answer[Answer](
     questions: Iterable[Coroutine[Any, Any, Answer | None]],
 ) -> Answer | None:
     """Run coroutines concurrently; return the first result that is not None, if any.

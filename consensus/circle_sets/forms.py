@@ -4,7 +4,7 @@ Specification: docs/protocol/circle-items.md.
 """
 
 from collections.abc import Callable, Mapping
-from typing import Final, TypeAlias, TypeVar
+from typing import Final
 
 import msgspec
 
@@ -59,13 +59,8 @@ from crdt.circle_records.lww_map import LwwEntry
 from crdt.ids import AuthorKey
 from crdt.keys.crypto import SIGNATURE_BYTES
 
-TextRecord: TypeAlias = Excerpt | WholeNote
-Value: TypeAlias = (
-    Card | Contribution | Vote | ModerationRecord | TextRecord | ReplyRecord
-)
-_Signed = TypeVar(
-    "_Signed", Contribution, Vote, ModerationRecord, Excerpt, WholeNote, ReplyRecord
-)
+TextRecord = Excerpt | WholeNote
+type Value = Card | Contribution | Vote | ModerationRecord | TextRecord | ReplyRecord
 
 RECORDS_OF_AN_AUTHOR: Final = 1_000
 """The posts and retractions stored per author; half of them can take part
@@ -160,12 +155,14 @@ def _read_card(content: bytes) -> Written:
     return Written(card.circle, placed, card, lambda: verify_card(card))
 
 
-def _signed_form(
+def _signed_form[
+    Signed: (Contribution, Vote, ModerationRecord, Excerpt, WholeNote, ReplyRecord)
+](
     max_record_bytes: int,
     of_an_author: int,
-    decode: Callable[[bytes], _Signed],
-    verify: Callable[[_Signed, bytes], None],
-    place_of: Callable[[_Signed], LwwEntry],
+    decode: Callable[[bytes], Signed],
+    verify: Callable[[Signed, bytes], None],
+    place_of: Callable[[Signed], LwwEntry],
 ) -> Form:
     """Return the form of records that are followed by their author's signature."""
 

@@ -19,7 +19,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from pathlib import Path
 from types import TracebackType
-from typing import IO, Final, Self, TypeAlias
+from typing import IO, Final, Self
 
 from consensus.embedding.worker_life import BATCH_MS, LOAD_MS, WorkerLife, WorkerState
 from consensus.embedding.worker_messages import (
@@ -47,7 +47,7 @@ logger = logging.getLogger(__name__)
 
 WORKER: Final = (sys.executable, "-P", "-m", "consensus.embedding.worker")
 IDLE_MS: Final = 120_000
-_Process: TypeAlias = subprocess.Popen[bytes]
+type _Process = subprocess.Popen[bytes]
 _WORKER_FAILURES: Final = (OSError, EOFError, MalformedError, TimeoutError)
 """Raised if the process is gone, hangs, or sends an invalid response."""
 

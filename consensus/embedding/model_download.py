@@ -16,7 +16,7 @@ from email.utils import mktime_tz, parsedate_tz
 from http import HTTPStatus
 from http.client import HTTPException, HTTPResponse
 from pathlib import Path
-from typing import Final, TypeAlias
+from typing import Final
 from urllib.error import HTTPError, URLError
 
 from consensus.embedding import model_folder
@@ -39,7 +39,7 @@ _MAX_RETRIES: Final = 4
 _MAX_WAIT_SECONDS: Final = 300
 """The maximum total wait over all retries of one file."""
 
-Wait: TypeAlias = Callable[[float], bool | None]
+type Wait = Callable[[float], bool | None]
 """Sleeps for the given seconds; returns True if the download was
 cancelled meanwhile.
 """

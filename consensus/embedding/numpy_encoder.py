@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from pathlib import Path
-from typing import Final, TypeVar
+from typing import Final
 
 import msgspec
 import numpy as np
@@ -20,7 +20,6 @@ from consensus.embedding.tensor_file import MatrixRows, Tensor, read_tensors
 from consensus.embedding.tokenizer import read_tokenizer
 from crdt.index.quantised_vectors import quantise
 
-Content = TypeVar("Content")
 _KNOWN_MODULES: Final = frozenset({"Transformer", "Pooling", "Normalize"})
 
 
@@ -94,5 +93,5 @@ class NumpyEncoder:
         return self._model.token_vectors(texts).reshape(len(texts), -1, self.dimension)
 
 
-def _read(path: Path, kind: type[Content]) -> Content:
+def _read[Content](path: Path, kind: type[Content]) -> Content:
     return msgspec.json.decode(path.read_bytes(), type=kind)

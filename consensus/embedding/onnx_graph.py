@@ -5,11 +5,11 @@ too, but importing it takes several times as long as loading a model.
 """
 
 import struct
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
 
 import numpy.typing as npt
 
-Attribute: TypeAlias = int | float | list[int]
+type Attribute = int | float | list[int]
 INPUT: Final = "input"
 MICROSOFT: Final = "com.microsoft"
 """The domain of the operators that onnxruntime adds to the standard ones."""

@@ -10,7 +10,7 @@ import os
 import weakref
 from collections.abc import Mapping, Sequence
 from pathlib import Path
-from typing import Annotated, Final, TypeAlias
+from typing import Annotated, Final
 
 import msgspec
 import numpy as np
@@ -18,12 +18,12 @@ import numpy.typing as npt
 
 from fractality_client import platform
 
-Tensor: TypeAlias = npt.NDArray[np.float32]
+type Tensor = npt.NDArray[np.float32]
 _LENGTH_BYTES: Final = 8
 _MAX_HEADER_BYTES: Final = 1024 * 1024
 _FLOAT_BYTES: Final = {"F32": 4, "BF16": 2}
 _METADATA: Final = "__metadata__"
-_Natural: TypeAlias = Annotated[int, msgspec.Meta(ge=0, lt=2**40)]
+type _Natural = Annotated[int, msgspec.Meta(ge=0, lt=2**40)]
 
 
 class _Entry(msgspec.Struct):

@@ -30,7 +30,7 @@ class PrecompiledNormaliser(msgspec.Struct, frozen=True, tag="Precompiled"):
 
     precompiled_charsmap: str
 
-    def characters(self) -> "_Characters":
+    def characters(self) -> _Characters:
         """Return the character replacement table for `str.translate`."""
         table = base64.b64decode(self.precompiled_charsmap)
         end = _SIZE_BYTES + int.from_bytes(table[:_SIZE_BYTES], "little")

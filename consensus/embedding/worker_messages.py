@@ -7,7 +7,7 @@ Rules of this file:
 """
 
 import struct
-from typing import Annotated, Final, Literal, TypeAlias
+from typing import Annotated, Final, Literal
 
 import msgspec
 
@@ -19,7 +19,7 @@ MAX_TEXT_CHARACTERS: Final = 8 * 1024
 MAX_FRAME_BYTES: Final = 4 * 1024 * 1024
 LENGTH: Final = struct.Struct(">I")
 
-WorkerFault: TypeAlias = Literal[
+type WorkerFault = Literal[
     "libraries", "files", "damaged", "dimension", "pooling", "model"
 ]
 """The reason why a model cannot be used: only a library that is not installed knows its
@@ -84,10 +84,8 @@ class EmbeddingFailed(msgspec.Struct, frozen=True, array_like=True, tag="failed"
     number: int
 
 
-WorkerRequest: TypeAlias = OpenModel | EmbedTexts | ApproximateTexts | StaticTexts
-WorkerResponse: TypeAlias = (
-    ModelOpened | ModelUnusable | TextsEmbedded | EmbeddingFailed
-)
+type WorkerRequest = OpenModel | EmbedTexts | ApproximateTexts | StaticTexts
+type WorkerResponse = ModelOpened | ModelUnusable | TextsEmbedded | EmbeddingFailed
 
 _encode = msgspec.msgpack.Encoder().encode
 _request_decoder: msgspec.msgpack.Decoder[WorkerRequest] = msgspec.msgpack.Decoder(

@@ -11,7 +11,7 @@ import hashlib
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
-from typing import TYPE_CHECKING, Final, TypeAlias
+from typing import TYPE_CHECKING, Final
 
 import msgspec
 
@@ -22,7 +22,7 @@ from consensus.records.published_text import shown_text
 if TYPE_CHECKING:
     from consensus.records.contribution import Author
 
-Row: TypeAlias = Sequence[str | int]
+type Row = Sequence[str | int]
 
 _VOTES: Final = {Stance.AFFIRM: 1, Stance.DISSENT: -1, Stance.PASS: 0}
 _FORMULA: Final = re.compile(r"'*\s*[-=+@\uff1d\uff0b\uff0d\uff20]")

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Mapping, Sequence
 from fractions import Fraction
 from functools import cached_property
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -17,7 +17,7 @@ METHOD: Final = 2
 """The version of the rules for groups and lists."""
 _DISTINCTIVE: Final = 5
 
-Counted: TypeAlias = Callable[[Sequence[Author]], list[Author]]
+type Counted = Callable[[Sequence[Author]], list[Author]]
 """Filters voters to those who count: the first two of each invitation branch."""
 
 

@@ -11,7 +11,7 @@ Rules of this file:
 import hashlib
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from itertools import chain, combinations
-from typing import Final, TypeAlias
+from typing import Final
 
 import numpy as np
 
@@ -33,7 +33,7 @@ _FIRST_GAIN: Final = 1
 _FURTHER_GAIN: Final = 3
 """By how many percent each opinion group after the second must lower the log loss."""
 
-VoterGroups: TypeAlias = tuple[frozenset[Author], ...]
+type VoterGroups = tuple[frozenset[Author], ...]
 """The voters of each opinion group, the largest group first."""
 
 

@@ -40,7 +40,7 @@ class VoteMatrix:
         self.shape: Final = shape
         self.cells: Final = 2 * texts + is_for
 
-    def part(self, chosen: Numbers) -> "VoteMatrix":
+    def part(self, chosen: Numbers) -> VoteMatrix:
         """Return a matrix with only the votes at the indices `chosen`."""
         return VoteMatrix(
             self.voters[chosen], self.texts[chosen], self.is_for[chosen], self.shape
@@ -90,7 +90,7 @@ class LatentClasses:
         parts = self.shares[:, held_out.voters] * self._chances[:, held_out.cells]
         return held_out.by_voter(_LOG[ONE] - _LOG[parts.sum(0) // ONE])
 
-    def split(self) -> "LatentClasses":
+    def split(self) -> LatentClasses:
         """Return a model with one more class, by splitting the class with the strongest
         main axis.
         """

@@ -11,7 +11,7 @@ import hashlib
 from collections import Counter, defaultdict
 from collections.abc import Container, Iterable, Mapping, Sequence
 from enum import StrEnum
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -30,7 +30,7 @@ class Stance(StrEnum):
     PASS = "pass"  # noqa: S105
 
 
-Stances: TypeAlias = Mapping[bytes, Mapping[Author, Stance]]
+type Stances = Mapping[bytes, Mapping[Author, Stance]]
 """Each voter's stance, by the id of the post."""
 STANCE_OF_CHOICE: Final = {Choice.AFFIRM: Stance.AFFIRM, Choice.DISSENT: Stance.DISSENT}
 _CHOICES: Final[Mapping[Stance | None, Choice]] = {
@@ -46,12 +46,12 @@ class StanceCount(msgspec.Struct, frozen=True):
     passed: int = 0
 
     @classmethod
-    def of(cls, stances: Iterable[Stance]) -> "StanceCount":
+    def of(cls, stances: Iterable[Stance]) -> StanceCount:
         """Tally stances."""
         counts = Counter(stances)
         return cls(counts[Stance.AFFIRM], counts[Stance.DISSENT], counts[Stance.PASS])
 
-    def __add__(self, other: "StanceCount") -> "StanceCount":
+    def __add__(self, other: StanceCount) -> StanceCount:
         return StanceCount(
             self.affirm + other.affirm,
             self.dissent + other.dissent,

@@ -10,14 +10,13 @@ Specification: docs/protocol/vote.md. Rules of this file:
 
 from collections import Counter, defaultdict
 from collections.abc import Container, Iterable, Mapping
-from typing import TypeAlias
 
 import msgspec
 
 from consensus.records.contribution import Author
 from consensus.records.vote import Choice, ConsensusKey, Vote
 
-NodeVotes: TypeAlias = Mapping[Author, Vote]
+type NodeVotes = Mapping[Author, Vote]
 """The vote of each member that counts for a node, including withdrawals."""
 
 

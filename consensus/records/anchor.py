@@ -36,7 +36,7 @@ class Anchor(msgspec.Struct, frozen=True, array_like=True, forbid_unknown_fields
     time_ms: Annotated[int, msgspec.Meta(ge=0, le=_MAX_NUMBER)]
     """By the clock of the member's device."""
 
-    def contradicts(self, other: "Anchor") -> bool:
+    def contradicts(self, other: Anchor) -> bool:
         """Whether both anchors have the same inputs but different results."""
         is_same = (self.circle, self.fingerprint) == (other.circle, other.fingerprint)
         return is_same and self.result_hash != other.result_hash

@@ -10,7 +10,7 @@ Specification: docs/protocol/consensus.md. Rules of this file:
 
 import hashlib
 from enum import IntEnum
-from typing import Annotated, Final, Literal, TypeAlias
+from typing import Annotated, Final, Literal
 
 import msgspec
 
@@ -44,9 +44,9 @@ class Operation(IntEnum):
     RETRACT = 1
 
 
-Author: TypeAlias = bytes
+type Author = bytes
 """The key of a person in a circle (32 bytes)."""
-Reference: TypeAlias = bytes
+type Reference = bytes
 """An author's pseudonymous id for the node that a contribution came from (16 bytes)."""
 
 

@@ -11,7 +11,7 @@ Specification: docs/protocol/excerpt.md. Rules of this file:
 import hashlib
 import re
 from collections.abc import Callable, Sequence
-from typing import Annotated, Final, Literal, Protocol, TypeAlias, TypeVar
+from typing import Annotated, Final, Literal, Protocol
 
 import msgspec
 
@@ -39,7 +39,7 @@ POST_IN_RECORD: Final = slice(90, 122)
 CONTROLS: Final = re.compile("[\x00-\x08\x0b-\x1f\x7f-\x9f\ud800-\udfff]")
 """All control characters but tab and line feed, and surrogates, which are not UTF-8."""
 
-WireReference: TypeAlias = Annotated[
+type WireReference = Annotated[
     bytes, msgspec.Meta(min_length=REFERENCE_BYTES, max_length=REFERENCE_BYTES)
 ]
 
@@ -88,9 +88,6 @@ class _TextWire(Protocol):
     def post_sequence(self) -> int: ...
     @property
     def text(self) -> str: ...
-
-
-_Decoded = TypeVar("_Decoded", bound=_TextWire)
 
 
 def check_excerpt_text(text: str) -> None:
@@ -175,13 +172,13 @@ def verify_excerpt(excerpt: Excerpt, signature: bytes) -> None:
     verify_signature(Domain.EXCERPT, excerpt.author, signature, excerpt.encoded)
 
 
-def decode_text_record(
+def decode_text_record[Decoded: _TextWire](
     encoded: bytes,
-    decoder: "msgspec.msgpack.Decoder[_Decoded]",
+    decoder: msgspec.msgpack.Decoder[Decoded],
     noun: str,
     most_bytes: int,
     check_text: Callable[[str], None],
-) -> _Decoded:
+) -> Decoded:
     """Decode a record with Markdown; check its size, sequences, text and encoding.
 
     Raises `InvalidRecordError`, whose message begins with `noun`.

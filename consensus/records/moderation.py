@@ -8,7 +8,7 @@ device or on none. Other code checks that its author is a founder.
 import hashlib
 from collections.abc import Iterable
 from enum import StrEnum
-from typing import Annotated, Final, Literal, TypeAlias
+from typing import Annotated, Final, Literal
 
 import msgspec
 
@@ -82,7 +82,7 @@ class IssueCodes(_Decision, frozen=True, tag=4):
     """The hashes of the codes, concatenated."""
 
 
-Decision: TypeAlias = SetQuestion | HideText | AcceptText | SetGuestRound | IssueCodes
+type Decision = SetQuestion | HideText | AcceptText | SetGuestRound | IssueCodes
 
 
 class ModerationRecord(msgspec.Struct, frozen=True):

@@ -5,7 +5,7 @@ reference, so it outlasts a new title or text. Its validity depends on no other 
 """
 
 import hashlib
-from typing import Annotated, Final, Literal, TypeAlias
+from typing import Annotated, Final, Literal
 
 import msgspec
 
@@ -22,7 +22,7 @@ MAX_REPLY_RECORD_BYTES: Final = 2_240
 """More than any record needs; longer ones are refused before decoding."""
 REPLIES_OF_AN_AUTHOR: Final = 1_000
 SLOT_BYTES: Final = REFERENCE_BYTES
-_TimeMs: TypeAlias = Annotated[int, msgspec.Meta(ge=0, lt=2**47)]
+type _TimeMs = Annotated[int, msgspec.Meta(ge=0, lt=2**47)]
 """Its bound keeps a time within the years that a date can have."""
 
 

@@ -13,7 +13,7 @@ Specification: docs/protocol/vote.md. Rules of this file:
 import hashlib
 from collections.abc import Iterable, Sequence
 from enum import IntEnum
-from typing import Annotated, Final, Literal, TypeAlias
+from typing import Annotated, Final, Literal
 
 import msgspec
 
@@ -37,7 +37,7 @@ MAX_VOTE_BYTES: Final = 384
 VOTES_OF_AN_AUTHOR: Final = 500
 """How many votes of an author are kept; older ones are dropped."""
 
-ConsensusKey: TypeAlias = bytes
+type ConsensusKey = bytes
 """The key of a consensus node (32 bytes)."""
 
 

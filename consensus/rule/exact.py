@@ -11,15 +11,15 @@ Specification: docs/protocol/consensus.md, section "Arithmetic". Rules of this f
 from collections.abc import Sequence
 from math import isqrt
 from operator import mul
-from typing import Final, TypeAlias
+from typing import Final
 
 import numpy as np
 import numpy.typing as npt
 
-Rows: TypeAlias = npt.NDArray[np.int8]
-Numbers: TypeAlias = npt.NDArray[np.int64]
-Floats: TypeAlias = npt.NDArray[np.float64]
-Products: TypeAlias = npt.NDArray[np.float32]
+type Rows = npt.NDArray[np.int8]
+type Numbers = npt.NDArray[np.int64]
+type Floats = npt.NDArray[np.float64]
+type Products = npt.NDArray[np.float32]
 
 ONE: Final = 10_000
 """The similarity of equal vectors, in basis points."""
@@ -128,7 +128,7 @@ def squared(values: Numbers) -> int:
     if np.abs(values).max(initial=0) < 2**26:  # 520 squares stay below 2 ** 62
         return int(values @ values)
     numbers: list[int] = values.tolist()
-    total: int = sum(map(mul, numbers, numbers))
+    total: int = sum(map(mul, numbers, numbers, strict=True))
     return total
 
 

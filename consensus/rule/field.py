@@ -11,7 +11,7 @@ Rules of this file:
 """
 
 from collections.abc import Callable, Iterable, Iterator
-from typing import Final, TypeAlias
+from typing import Final
 
 import numpy as np
 import numpy.typing as npt
@@ -31,8 +31,8 @@ from consensus.rule.exact import squares as squares_of
 from consensus.rule.parameters import BASE, MAX_PAIRS
 from consensus.rule.sieve import SAMPLE, SKETCHED_FROM, Directions, Places, Sieve
 
-Indices: TypeAlias = npt.NDArray[np.int32]
-CancelCheck: TypeAlias = Callable[[], None]
+type Indices = npt.NDArray[np.int32]
+type CancelCheck = Callable[[], None]
 ROWS_AT_ONCE: Final = 1024
 """Rows that are multiplied at once; this bounds the memory for the products."""
 _ROWS_DIVIDED: Final = 64

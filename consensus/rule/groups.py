@@ -11,7 +11,7 @@ Specification: docs/protocol/consensus.md. Rules of this file:
 
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 import numpy as np
@@ -38,7 +38,7 @@ _CLOSE_AT_ONCE: Final = 2**20
 _PAIRED_AT_ONCE: Final = 2**12
 """With more pairs to check it is faster to compare the whole block."""
 _ITSELF: Final = 2**31
-_Column: TypeAlias = tuple[Indices, Indices]
+type _Column = tuple[Indices, Indices]
 """The row numbers of the posts near a cluster's centroid, and their similarities."""
 
 
@@ -136,8 +136,9 @@ class Groups:
         """
         if not fresh:
             return
-        stars = np.array([*fresh, *self._seeds.keys() - fresh])
-        directions = centre_directions([self._seeds[each].centroid for each in stars])
+        keys = [*fresh, *self._seeds.keys() - fresh]
+        stars = np.array(keys)
+        directions = centre_directions([self._seeds[each].centroid for each in keys])
         sieve = Sieve(self._thresholds.merge)
         is_crowded = np.zeros(len(stars), np.bool_)
         at_once = _rows_for(len(stars))

@@ -6,14 +6,14 @@ of the rule rc1. So a text that is similar enough to join a node is shown as suc
 
 from collections.abc import Container, Mapping, Sequence
 from operator import itemgetter
-from typing import Final, TypeAlias
+from typing import Final
 
 import numpy as np
 
 from consensus.rule.exact import Floats, closeness, decoded_centres, squares, units
 from consensus.rule.result import ConsensusNode
 
-Related: TypeAlias = tuple[tuple[bytes, int], ...]
+type Related = tuple[tuple[bytes, int], ...]
 """Pairs of a topic's key and a similarity in basis points."""
 _PAIRS_AT_ONCE: Final = 2**20
 

@@ -10,7 +10,6 @@ members and centroid, a node on these, its group, its counted authors and the cl
 from collections.abc import Iterator, Sequence
 from functools import partial
 from itertools import pairwise
-from typing import TypeAlias
 
 import numpy as np
 
@@ -25,7 +24,7 @@ from consensus.rule.result import ConsensusNode, node_key
 from consensus.rule.round_cache import RoundCache
 from consensus.rule.score import own_clock, score
 
-_Bytes: TypeAlias = bytes
+type _Bytes = bytes
 """The bytes of an array, used as a cache key."""
 
 

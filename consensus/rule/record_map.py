@@ -11,14 +11,13 @@ Specification: docs/protocol/consensus.md. Rules of this file:
 
 from bisect import insort
 from collections.abc import Iterator
-from typing import TypeAlias
 
 import msgspec
 
 from consensus.records.contribution import Author, Contribution, Reference
 from consensus.rule.parameters import QUOTA
 
-_Standing: TypeAlias = tuple[int, bytes, Contribution]
+type _Standing = tuple[int, bytes, Contribution]
 """The sort key of a live record, and the record: the newest comes first."""
 
 

@@ -1,13 +1,9 @@
 """Keeps values from one computation of the consensus to the next."""
 
 from collections.abc import Callable, Hashable
-from typing import Generic, TypeVar
-
-Key = TypeVar("Key", bound=Hashable)
-Value = TypeVar("Value")
 
 
-class RoundCache(Generic[Key, Value]):
+class RoundCache[Key: Hashable, Value]:
     """A cache that evicts the values unused between two calls of `begin_round`."""
 
     def __init__(self) -> None:

@@ -9,16 +9,16 @@ Rules of this file:
    two sketches is at least that of the vectors (Cauchy-Schwarz), and is shorter.
 """
 
-from typing import Final, TypeAlias
+from typing import Final
 
 import numpy as np
 import numpy.typing as npt
 
 from consensus.rule.exact import ONE
 
-Directions: TypeAlias = npt.NDArray[np.float32]
+type Directions = npt.NDArray[np.float32]
 """Vectors of about the length 1, one in each row."""
-Places: TypeAlias = npt.NDArray[np.intp]
+type Places = npt.NDArray[np.intp]
 
 SAMPLE: Final = 2048
 """The number of vectors sampled to choose the projection for sketches."""

@@ -5,7 +5,7 @@ is closer to that post. Reasons: docs/decisions/resonance.md.
 """
 
 from collections.abc import Iterable, Sequence
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 import numpy as np
@@ -22,8 +22,8 @@ _ROUNDING: Final = 1e-5
 _ROWS_AT_ONCE: Final = 2_000
 _RELATED_NOTES: Final = 5
 
-_Floats: TypeAlias = NDArray[np.float32]
-_Rows: TypeAlias = slice | Sequence[int] | NDArray[np.intp]
+type _Floats = NDArray[np.float32]
+type _Rows = slice | Sequence[int] | NDArray[np.intp]
 
 
 class _Vectors(msgspec.Struct, frozen=True):
@@ -208,7 +208,7 @@ def _scores(
         np.where(are_named, (titles + excerpts) / 2, excerpts + _EXCERPT_ONLY),
         np.where(are_named, titles + _TITLE_ONLY, 0),
     )
-    return np.minimum(scores, 1).astype(np.float32)
+    return np.asarray(np.minimum(scores, 1), np.float32)
 
 
 def _fullest(texts: ComparedTexts, some: _Rows) -> _Floats:

@@ -10,11 +10,11 @@ statistics here, only differences between two moments:
 """
 
 from collections.abc import Sequence
-from typing import Final, Literal, TypeAlias
+from typing import Final, Literal
 
 import msgspec
 
-MovementKind: TypeAlias = Literal["rising", "falling", "burst"]
+type MovementKind = Literal["rising", "falling", "burst"]
 
 PERSONS: Final = 2
 SCORE: Final = 500

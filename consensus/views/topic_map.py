@@ -12,7 +12,7 @@ Rules of this file:
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import product
-from typing import Final, Literal, TypeAlias
+from typing import Final, Literal
 
 import msgspec
 import numpy as np
@@ -27,8 +27,8 @@ MIN_HUB_LINKS: Final = 4
 HUB_RATIO: Final = 2
 """The minimum ratio of a hub's backlinks to the backlinks of a topic below it."""
 
-PlaceReason: TypeAlias = Literal["parent", "link"]
-_Pair: TypeAlias = tuple[bytes, bytes]
+type PlaceReason = Literal["parent", "link"]
+type _Pair = tuple[bytes, bytes]
 
 
 class MappedPost(msgspec.Struct, frozen=True):

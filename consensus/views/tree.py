@@ -4,13 +4,12 @@ Rule: this is a breadth-first search. Each node is returned once, by a shortest 
 """
 
 from collections.abc import Callable, Iterable, Sequence
-from typing import TypeAlias
 
 import msgspec
 
 from crdt.ids import NodeKey
 
-TreeStep: TypeAlias = tuple[NodeKey, str]
+type TreeStep = tuple[NodeKey, str]
 """A node that an edge leads to, and the edge's type."""
 
 

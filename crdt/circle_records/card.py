@@ -10,7 +10,7 @@ Specification: docs/protocol/circle-card.md. Rules of this file:
 import hashlib
 from collections import defaultdict
 from collections.abc import Iterable
-from typing import Annotated, Final, Literal, TypeAlias
+from typing import Annotated, Final, Literal
 
 import msgspec
 
@@ -31,9 +31,7 @@ MAX_CARD_BYTES: Final = 2_332
 """Size of the largest possible card, with its signatures."""
 _SIGNATURES_BYTES: Final = 2 * SIGNATURE_BYTES
 
-_Address: TypeAlias = Annotated[
-    str, msgspec.Meta(min_length=1, max_length=MAX_ADDRESS_BYTES)
-]
+type _Address = Annotated[str, msgspec.Meta(min_length=1, max_length=MAX_ADDRESS_BYTES)]
 
 
 class _Record(msgspec.Struct, frozen=True, array_like=True, forbid_unknown_fields=True):

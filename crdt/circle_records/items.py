@@ -101,19 +101,19 @@ class SetSum(msgspec.Struct, frozen=True):
     """The sum of the ids as big-endian numbers, modulo 2**256."""
     count: int = 0
 
-    def plus(self, identity: bytes) -> "SetSum":
+    def plus(self, identity: bytes) -> SetSum:
         """Return the sum with one more id."""
         return SetSum(
             (self.total + int.from_bytes(identity)) % _MODULUS, self.count + 1
         )
 
-    def minus(self, identity: bytes) -> "SetSum":
+    def minus(self, identity: bytes) -> SetSum:
         """Return the sum without an id that was in it."""
         return SetSum(
             (self.total - int.from_bytes(identity)) % _MODULUS, self.count - 1
         )
 
-    def difference(self, other: "SetSum") -> tuple[int, int]:
+    def difference(self, other: SetSum) -> tuple[int, int]:
         """Return the differences of count and total; common items cancel out."""
         return self.count - other.count, (self.total - other.total) % _MODULUS
 

@@ -10,14 +10,13 @@ Specification: docs/protocol/circle-items.md. Rules of this file:
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from enum import StrEnum
-from typing import TypeAlias
 
 import msgspec
 
 from crdt.circle_records.items import ItemKind, ItemName, SetSum
 from crdt.ids import AuthorKey
 
-_Slots: TypeAlias = Mapping[bytes, "LwwEntry"]
+type _Slots = Mapping[bytes, "LwwEntry"]
 
 
 class RejectionReason(StrEnum):

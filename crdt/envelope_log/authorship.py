@@ -12,7 +12,7 @@ Rules of this file:
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from typing import Final, TypeAlias
+from typing import Final
 
 import apsw
 
@@ -25,7 +25,7 @@ from crdt.yjs.profile import BODY, SHARD, Profile
 from crdt.yjs.update import parse
 from crdt.yjs.varint import read_number
 
-Beginning: TypeAlias = tuple[int, int, int]
+type Beginning = tuple[int, int, int]
 """(document number, client id, first clock that an envelope wrote)."""
 NO_DOCUMENT: Final = -1
 """The document number for an envelope that changes no document."""

@@ -9,7 +9,7 @@ once.
 """
 
 from collections.abc import Iterable, Iterator
-from typing import Final, TypeVar
+from typing import Final
 
 import msgspec
 
@@ -30,8 +30,6 @@ ALONE_WAIT_MS: Final = 1000
 """How long updates wait while there is no other device that could want them."""
 MAX_BATCH_US: Final = 50_000
 """Limit of the estimated time to apply a batch; nobody notices so short a wait."""
-
-AnyChange = TypeVar("AnyChange", bound=Change | ImportedEnergy)
 
 
 class BatchSchedule(msgspec.Struct):
@@ -81,7 +79,7 @@ class BatchSchedule(msgspec.Struct):
         return due_ms
 
 
-def split_into_batches(
+def split_into_batches[AnyChange: Change | ImportedEnergy](
     changes: Iterable[AnyChange],
     max_us: int = MAX_BATCH_US,
     max_bytes: int = MAX_PAYLOAD_BYTES,

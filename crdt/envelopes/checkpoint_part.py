@@ -9,7 +9,7 @@ the checkpoint. Rules of this file:
    place in the checkpoint, `verify_part`, `open_part`.
 """
 
-from typing import Annotated, Final, Literal, TypeAlias
+from typing import Annotated, Final, Literal
 
 import msgspec
 
@@ -47,10 +47,10 @@ MAX_WRITTEN: Final = 4096
 CHECKPOINT_ID_BYTES: Final = 16
 _NAME: Final = "A part of a checkpoint"
 
-_Salt: TypeAlias = Annotated[
+type _Salt = Annotated[
     bytes, msgspec.Meta(min_length=SALT_BYTES, max_length=SALT_BYTES)
 ]
-_Count: TypeAlias = Annotated[int, msgspec.Meta(ge=0, le=2**53)]
+type _Count = Annotated[int, msgspec.Meta(ge=0, le=2**53)]
 
 
 class _Wire(msgspec.Struct, frozen=True, array_like=True, forbid_unknown_fields=True):
@@ -143,7 +143,7 @@ class CheckpointEnd(
     """A checkpoint's last part, after which the receiver has the whole snapshot."""
 
 
-Content: TypeAlias = (
+type Content = (
     CheckpointHeader
     | CheckpointPiece
     | CheckpointEditors

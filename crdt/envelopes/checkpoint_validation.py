@@ -5,7 +5,6 @@ signature, key and content are checked in this order. A refused part changes not
 """
 
 from collections.abc import Mapping
-from typing import TypeAlias
 
 import msgspec
 
@@ -42,7 +41,7 @@ class IncomingCheckpoint(msgspec.Struct, frozen=True):
         }
 
 
-PartVerdict: TypeAlias = tuple[SealedCheckpointPart, Content] | EnvelopeFault
+type PartVerdict = tuple[SealedCheckpointPart, Content] | EnvelopeFault
 """A part with its content, or why it was refused."""
 
 

@@ -62,7 +62,7 @@ class Confirmation(msgspec.Struct, frozen=True, array_like=True):
     protocol: Annotated[int, msgspec.Meta(ge=1, le=255)] = 1
     """The protocol number of the confirming device."""
 
-    def says_same(self, other: "Confirmation | None") -> bool:
+    def says_same(self, other: Confirmation | None) -> bool:
         """Whether two confirmations are equal apart from their times."""
         return other is not None and other == msgspec.structs.replace(
             self, time_ms=other.time_ms

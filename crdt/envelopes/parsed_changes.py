@@ -5,7 +5,6 @@ to a document.
 """
 
 from collections.abc import Container, Mapping, Sequence
-from typing import TypeAlias
 
 import msgspec
 
@@ -63,7 +62,7 @@ class ParsedBodyChange(msgspec.Struct, frozen=True):
     parsed: ParsedUpdate
 
 
-ParsedChange: TypeAlias = ParsedShardChange | ParsedBodyChange | AnyEnergyChange
+type ParsedChange = ParsedShardChange | ParsedBodyChange | AnyEnergyChange
 
 
 def parse_changes(changes: Sequence[Change], client_id: int) -> Sequence[ParsedChange]:

@@ -11,7 +11,7 @@ Specification: docs/protocol/envelope.md. Rules of this file:
 
 import zlib
 from collections.abc import Sequence
-from typing import Annotated, Final, NoReturn, TypeAlias
+from typing import Annotated, Final, NoReturn
 
 import msgspec
 
@@ -38,7 +38,7 @@ _MARKER_RAW: Final = 0
 _MARKER_ZLIB: Final = 1
 _PREFIX_BYTES: Final = 5
 
-Landmark: TypeAlias = Annotated[float, msgspec.Meta(ge=-MAX_LANDMARK, le=MAX_LANDMARK)]
+type Landmark = Annotated[float, msgspec.Meta(ge=-MAX_LANDMARK, le=MAX_LANDMARK)]
 """A stored energy (log2, forward-decayed) within limits: no infinity or NaN."""
 
 
@@ -92,7 +92,7 @@ class HalfLifeEnergyChange(
     ]
 
 
-AnyEnergyChange: TypeAlias = EnergyChange | HalfLifeEnergyChange
+type AnyEnergyChange = EnergyChange | HalfLifeEnergyChange
 
 
 class ImportedEnergy(
@@ -104,7 +104,7 @@ class ImportedEnergy(
     energy: AnyEnergyChange
 
 
-Change: TypeAlias = ShardChange | BodyChange | AnyEnergyChange
+type Change = ShardChange | BodyChange | AnyEnergyChange
 
 
 class KnownHead(

@@ -9,7 +9,7 @@ content, and a signature of all before it. Rules of this file:
    the place of the record, which are both in the clear.
 """
 
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -29,7 +29,7 @@ SALT_BYTES: Final = 32
 _ARRAY_OF_NINE: Final = b"\x99"
 _SIGNATURE_FIELD_BYTES: Final = 2 + SIGNATURE_BYTES
 
-ClearFields: TypeAlias = tuple[int | bytes, ...]
+type ClearFields = tuple[int | bytes, ...]
 """The seven clear elements, the version first."""
 
 

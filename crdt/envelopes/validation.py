@@ -18,7 +18,6 @@ Specification: docs/protocol/envelope.md, "Arrival". Rules of this file:
 
 from collections.abc import Callable, Mapping, Sequence
 from enum import StrEnum
-from typing import TypeAlias
 
 import msgspec
 
@@ -117,7 +116,7 @@ class EarlyEnvelope(msgspec.Struct, frozen=True):
     """The (device, sequence) that it awaits; None if it awaits its predecessor."""
 
 
-EnvelopeVerdict: TypeAlias = AcceptedEnvelope | EarlyEnvelope | RejectedEnvelope
+type EnvelopeVerdict = AcceptedEnvelope | EarlyEnvelope | RejectedEnvelope
 
 
 def check_author(

@@ -7,7 +7,7 @@ every command reaches it.
 
 import hashlib
 from collections.abc import Collection, Sequence
-from typing import Any, Final, Literal, Protocol, TypeAlias
+from typing import Any, Final, Literal, Protocol
 
 import msgspec
 
@@ -271,7 +271,7 @@ class Once(Command, frozen=True, tag="once", kw_only=True):
 
     receipt: bytes
     request: bytes
-    command: "AnyCommand | EditTree | EditText"
+    command: AnyCommand | EditTree | EditText
 
 
 class EditBody(Command, frozen=True, tag="edit_body", kw_only=True):
@@ -531,9 +531,9 @@ def node_tag(node: Node) -> str:
     return text_tag(msgspec.json.encode(state, order="sorted").decode())
 
 
-ExpectingCommand: TypeAlias = PutExpected | PatchExpected | DeleteExpected
+ExpectingCommand = PutExpected | PatchExpected | DeleteExpected
 
-AnyCommand: TypeAlias = (
+type AnyCommand = (
     PutNode
     | AddNode
     | PatchNode
@@ -551,7 +551,7 @@ AnyCommand: TypeAlias = (
     | ImportEdge
 )
 
-PlainCommand: TypeAlias = (
+type PlainCommand = (
     AnyCommand
     | EditBody
     | EditText
@@ -573,7 +573,7 @@ PlainCommand: TypeAlias = (
 )
 """The commands that do not concern items of a source."""
 
-SourceCommand: TypeAlias = TakeItem | TakeLinks | SaidItem | DropItem | MoveItem
+type SourceCommand = TakeItem | TakeLinks | SaidItem | DropItem | MoveItem
 
-Executable: TypeAlias = PlainCommand | SourceCommand | DeriveLabel | DeriveTime
+type Executable = PlainCommand | SourceCommand | DeriveLabel | DeriveTime
 """All commands that the replica executes. Only `AnyCommand` may come from outside."""

@@ -2,7 +2,7 @@
 
 import posixpath
 import re
-from typing import Final, Literal, TypeAlias, get_args
+from typing import Final, Literal, get_args
 
 from crdt.graph.origin import CONFLICT, PROGRAM, item_in
 from crdt.graph.records import OTHER_VERSION, Node
@@ -13,7 +13,7 @@ KEPT_COPY: Final = f"{PROGRAM}kept"
 """Set if a person wants to keep the copy of an attachment."""
 CAUSE: Final = f"{PROGRAM}cause"
 """Metadata name: the `CopyCause` of a conflict copy of one of the editor's files."""
-CopyCause: TypeAlias = Literal["edits", "stale_save", "changed_back", "first_sync"]
+type CopyCause = Literal["edits", "stale_save", "changed_back", "first_sync"]
 ADOPTED_COPY: Final = f"{PROGRAM}adopted"
 """Metadata name: when a conflict copy was moved here from another space."""
 MAY_CONFLICT: Final = (
@@ -49,7 +49,7 @@ def copy_mark_in(name: str) -> str:
 
 def cause_of(node: Node) -> CopyCause | None:
     """Return why a conflict copy of an Obsidian settings file was made, or None."""
-    causes: tuple[CopyCause, ...] = get_args(CopyCause)
+    causes: tuple[CopyCause, ...] = get_args(CopyCause.__value__)
     return next((each for each in causes if each == node.metadata.get(CAUSE)), None)
 
 

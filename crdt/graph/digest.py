@@ -60,6 +60,6 @@ def _element(key: bytes, kind: bytes, fields: tuple[object, ...]) -> int:
 
 
 @lru_cache(maxsize=16)
-def _keyed(key: bytes, kind: bytes) -> "hashlib.blake2b":
+def _keyed(key: bytes, kind: bytes) -> hashlib.blake2b:
     """Return a BLAKE2b state that is initialised with the key."""
     return hashlib.blake2b(key=key, person=kind, digest_size=DIGEST_BYTES)

@@ -29,7 +29,7 @@ any device that may write can have written it.
 
 import math
 from collections.abc import Iterable, Sequence
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
 
 import msgspec
 
@@ -66,11 +66,11 @@ class Share(msgspec.Struct, frozen=True, order=True):
     """The cap on this energy, in ATP."""
 
 
-Landmarks: TypeAlias = tuple[float, tuple[Share, ...]]
+type Landmarks = tuple[float, tuple[Share, ...]]
 """A node's stored energy: the forward-decayed log2 total for the default half-life, and
 its other parts, sorted.
 """
-Accumulator: TypeAlias = tuple[int, float, bool]
+type Accumulator = tuple[int, float, bool]
 """One device's energy on a node: (half-life in hours, forward-decayed log2 total,
 whether the reporting device was removed).
 """

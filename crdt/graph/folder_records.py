@@ -4,7 +4,7 @@ Specification: docs/protocol/memberships.md.
 """
 
 from contextlib import suppress
-from typing import Final, TypeVar
+from typing import Final
 
 import msgspec
 
@@ -58,9 +58,6 @@ class UnshareRecord(msgspec.Struct, frozen=True):
         return (self.space, self.source) == (folder.space, folder.source)
 
 
-_Place = TypeVar("_Place", FolderRecord, UnshareRecord)
-
-
 def decode_folder_records(state: Metadata) -> list[FolderRecord]:
     """Return the shared folders whose paths stay inside their vaults."""
     ended = decode_unshare_records(state)
@@ -73,8 +70,10 @@ def decode_unshare_records(state: Metadata) -> list[UnshareRecord]:
     return _places(state, _UNSHARED, UnshareRecord)
 
 
-def _places(state: Metadata, prefix: str, kind: type[_Place]) -> list[_Place]:
-    found: list[_Place] = []
+def _places[Place: (FolderRecord, UnshareRecord)](
+    state: Metadata, prefix: str, kind: type[Place]
+) -> list[Place]:
+    found: list[Place] = []
     for field in sorted(name for name in state if name.startswith(prefix)):
         with suppress(msgspec.ValidationError):
             record = msgspec.convert(state[field], kind)

@@ -10,7 +10,7 @@ Specification: docs/protocol/shard.md. Rules of this file:
 
 import hashlib
 from collections.abc import Callable, Mapping, Sequence
-from typing import Annotated, Final, NamedTuple, TypeVar
+from typing import Annotated, Final, NamedTuple
 
 import msgspec
 
@@ -58,7 +58,6 @@ class KeyUse(NamedTuple):
 _decode_entry: Final = msgspec.json.Decoder(_Entry).decode
 _decode_restore: Final = msgspec.json.Decoder(tuple[int, int, bool]).decode
 _decode_begun: Final = msgspec.json.Decoder(tuple[int, int, _Count]).decode
-_Decoded = TypeVar("_Decoded")
 
 
 def generation_entry(node: Node, generation: int) -> Entries:
@@ -165,7 +164,7 @@ def _generation(entries: Mapping[str, str]) -> int:
     return max([*ended, *(generation for _, _, generation in begun)], default=0)
 
 
-def _decoded(decode: Callable[[str], _Decoded], value: str) -> _Decoded | None:
+def _decoded[Decoded](decode: Callable[[str], Decoded], value: str) -> Decoded | None:
     try:
         return decode(value) if is_shallow(value) else None
     except msgspec.DecodeError, UnicodeError:

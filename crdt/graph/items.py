@@ -5,13 +5,12 @@ Only fields that changed in the item are applied, so local edits are preserved.
 """
 
 from collections.abc import Mapping, Sequence
-from typing import TypeAlias
 
 import msgspec
 
 from crdt.graph.records import Metadata, has_same, is_same
 
-LinkPlace: TypeAlias = tuple[str, str]
+type LinkPlace = tuple[str, str]
 """(type, key of the target) of an edge that begins at the node of an item."""
 
 

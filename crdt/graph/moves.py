@@ -37,10 +37,10 @@ class NoteRef(msgspec.Struct, frozen=True, array_like=True, order=True):
     incarnations: tuple[str, ...]
 
     @classmethod
-    def of(cls, space: str, node: Node) -> "NoteRef":
+    def of(cls, space: str, node: Node) -> NoteRef:
         return cls(space, node.key, incarnations(node))
 
-    def is_same(self, other: "NoteRef") -> bool:
+    def is_same(self, other: NoteRef) -> bool:
         """Whether both refer to one note, and not only to one key."""
         is_common = not {*self.incarnations}.isdisjoint(other.incarnations)
         return is_common and (self.space, self.key) == (other.space, other.key)

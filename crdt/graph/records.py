@@ -6,13 +6,13 @@ differently.
 """
 
 import re
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
 
 import msgspec
 
 from crdt.ids import EdgeId, NodeKey
 
-Metadata: TypeAlias = dict[str, Any]
+type Metadata = dict[str, Any]
 """A JSON object; names hold no control characters."""
 
 DEFAULT_NODE_TYPE = "thought"

@@ -28,7 +28,7 @@ from base64 import urlsafe_b64encode
 from collections import Counter
 from collections.abc import Callable, Mapping
 from functools import cache, lru_cache
-from typing import Any, Final, TypeAlias, TypeVar
+from typing import Any, Final
 
 import msgspec
 
@@ -64,7 +64,7 @@ MAX_VERSION: Final = 2**53
 _LAST_VERSION: Final = MAX_VERSION - 1
 """At this version, later changes can no longer be ordered."""
 
-Entries: TypeAlias = dict[str, str]
+type Entries = dict[str, str]
 """Values of one node or edge by suffix: the part of the map key after its prefix."""
 
 
@@ -117,7 +117,6 @@ _decode_edge = msgspec.json.Decoder(_EdgeBase, strict=True).decode
 _encode_sorted = msgspec.json.Encoder(order="deterministic").encode
 _decode_tombstone = msgspec.json.Decoder(_Tombstone, strict=True).decode
 _decode_stamped = msgspec.json.Decoder(_Stamped, strict=True).decode
-_Decoded = TypeVar("_Decoded")
 
 
 def next_version(version: int) -> int:
@@ -491,7 +490,7 @@ def _changed_edge(base: Edge, entries: Mapping[str, str]) -> Edge:
     return msgspec.structs.replace(edge, is_deleted=is_deleted)
 
 
-def _decoded(decode: Callable[[str], _Decoded], value: str) -> _Decoded | None:
+def _decoded[Decoded](decode: Callable[[str], Decoded], value: str) -> Decoded | None:
     if not is_shallow(value):
         return None
     try:

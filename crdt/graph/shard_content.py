@@ -2,7 +2,6 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Mapping
-from typing import TypeAlias
 
 import msgspec
 
@@ -11,9 +10,9 @@ from crdt.graph.schema import SEPARATOR, Entries, fold_edge
 from crdt.ids import EdgeId, NodeKey, ShardNumber, check_key, shard_of
 from crdt.yjs.profile import EDGES, NODES
 
-AllEntries: TypeAlias = Mapping[str, Mapping[str, str]]
+type AllEntries = Mapping[str, Mapping[str, str]]
 """The values of a whole shard by map name and key."""
-EdgePlace: TypeAlias = tuple[NodeKey, EdgeId]
+type EdgePlace = tuple[NodeKey, EdgeId]
 """(source, edge id)."""
 
 

@@ -6,12 +6,12 @@ after the others. Ties are broken by creation time, then by the key of the child
 
 import math
 from collections.abc import Iterator, Sequence
-from typing import Final, TypeAlias
+from typing import Final
 
 from crdt.graph.records import DEFAULT_EDGE_TYPE, Edge, Metadata
 
 ORDER: Final = "order"
-SiblingRank: TypeAlias = tuple[float, int, str]
+type SiblingRank = tuple[float, int, str]
 _MAX_ORDER: Final = 2**53
 _MIN_GAP: Final = 2**-20
 _RENUMBERED_GAP: Final = 2**-4

@@ -1,12 +1,12 @@
 """The edits of a tree of `child` edges, in the form of the API."""
 
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
 MAX_EDITS: Final = 10_000
 CROSS_LINK: Final = "related"
-AfterSibling: TypeAlias = str | msgspec.UnsetType | None
+type AfterSibling = str | msgspec.UnsetType | None
 """The sibling to follow, or None for the first place. If it is absent or no sibling,
 this means the last place."""
 
@@ -68,7 +68,7 @@ class UnlinkTopic(TopicEdit, frozen=True, tag="unlink"):
     to: str
 
 
-TreeEdit: TypeAlias = (
+type TreeEdit = (
     AddTopic
     | RenameTopic
     | MoveTopic

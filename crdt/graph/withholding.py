@@ -32,7 +32,7 @@ class WithheldFields(msgspec.Struct, frozen=True):
     """Whether it has an edit that the withholding device did not know."""
 
     @classmethod
-    def of(cls, node: Node, *, is_edited: bool = False) -> "WithheldFields":
+    def of(cls, node: Node, *, is_edited: bool = False) -> WithheldFields:
         """Copy the fields of a node, but for those that the blank node keeps."""
         kept = trash_marks(node.metadata)
         metadata = {name: e for name, e in node.metadata.items() if name not in kept}

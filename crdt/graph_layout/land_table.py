@@ -9,7 +9,7 @@ Rules of this file:
 """
 
 from collections.abc import Mapping, Sequence
-from typing import Final, TypeAlias
+from typing import Final
 
 import numpy as np
 import numpy.typing as npt
@@ -28,7 +28,7 @@ _REMEMBERED_BYTES: Final = 10
 _NOWHERE: Final = 0
 _BY_LINKS: Final = 1
 _BY_MEANING: Final = 2
-_Numbers: TypeAlias = Sequence[int] | npt.NDArray[np.intp]
+type _Numbers = Sequence[int] | npt.NDArray[np.intp]
 
 
 class LandTable:

@@ -4,12 +4,12 @@ This is exact t-SNE (van der Maaten, Hinton, "Visualizing Data using t-SNE", 200
 takes some seconds for a thousand nodes, and lets other threads run meanwhile.
 """
 
-from typing import Final, TypeAlias
+from typing import Final
 
 import numpy as np
 import numpy.typing as npt
 
-Plane: TypeAlias = npt.NDArray[np.float32]
+type Plane = npt.NDArray[np.float32]
 """One row of two coordinates per node."""
 _PERPLEXITY: Final = 30.0
 """Roughly the number of neighbours that attract a node."""

@@ -8,7 +8,7 @@ is placed by the hash of its key.
 import math
 from collections.abc import Callable, Iterator, Sequence
 from itertools import islice
-from typing import Final, TypeAlias
+from typing import Final
 
 import numpy as np
 import numpy.typing as npt
@@ -24,7 +24,7 @@ _FEW: Final = 0.2
 """Fraction of a table's rows below which lookups by number replace a full scan."""
 _NOWHERE: Final = -1
 _ROWS_AT_ONCE: Final = 10_000
-Created: TypeAlias = Callable[[str, Sequence[int] | None], Iterator[tuple[int, int]]]
+type Created = Callable[[str, Sequence[int] | None], Iterator[tuple[int, int]]]
 """Yields (number, time of creation in ms) of some rows of a table, or of all."""
 
 

@@ -3,13 +3,13 @@
 import base64
 import struct
 from collections.abc import Sequence
-from typing import Annotated, Final, TypeAlias
+from typing import Annotated, Final
 
 import msgspec
 
 from crdt.graph.records import Metadata
 
-Spot: TypeAlias = tuple[int, int]
+type Spot = tuple[int, int]
 """A point in the graph view: x and y from 0 to `LAST`, in the same unit."""
 LAST: Final = 65_535
 MIDDLE: Final = 32_768
@@ -22,8 +22,8 @@ _PLAN: Final = "plan"
 _NAME: Final = "name."
 """Metadata names: the plan, and the prefix for a region's user-given name."""
 _FEW: Final = msgspec.Meta(max_length=MAX_REGIONS)
-_Id: TypeAlias = Annotated[int, msgspec.Meta(ge=1, le=255)]
-_Coordinate: TypeAlias = Annotated[int, msgspec.Meta(ge=0, le=LAST)]
+type _Id = Annotated[int, msgspec.Meta(ge=1, le=255)]
+type _Coordinate = Annotated[int, msgspec.Meta(ge=0, le=LAST)]
 
 
 class Beacon(msgspec.Struct, frozen=True):

@@ -25,9 +25,9 @@ REMOVED: Final = 2
 class _Side(msgspec.Struct, frozen=True):
     """Edges by the node at one of their ends."""
 
-    first: "memoryview[int]"
+    first: memoryview[int]
     """Per node, the position of its first edge in `numbers`."""
-    numbers: "memoryview[int]"
+    numbers: memoryview[int]
     """Edge numbers ordered by node."""
     recent: dict[int, list[int]] = msgspec.field(default_factory=dict)
     """Numbers of newer edges by node."""
@@ -211,7 +211,7 @@ class Adjacency:
 
 
 def _with_edges(
-    side: _Side, ends: "array[int]", first_number: int
+    side: _Side, ends: array[int], first_number: int
 ) -> Generator[None, None, _Side]:
     """Return the edge index `side` with more edges added; yield after each step."""
     # Node and edge number are one integer: sorting it is ten times as fast as argsort.
@@ -220,7 +220,7 @@ def _with_edges(
     pairs.sort()
     nodes = (pairs >> np.uint64(32)).astype(np.intp)
     old = np.asarray(side.first)
-    first = np.empty(max(len(old), nodes[-1] + 2), np.uint32)
+    first = np.empty(max(len(old), int(nodes[-1]) + 2), np.uint32)
     for start in range(0, len(first), STEP):
         some = np.arange(start, min(start + STEP, len(first)))
         first[some] = old.take(some, mode="clip") + np.searchsorted(nodes, some)

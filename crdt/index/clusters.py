@@ -7,7 +7,7 @@ region of meaning.
 """
 
 from collections.abc import Sequence
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 import numpy as np
@@ -26,7 +26,7 @@ _CANDIDATES: Final = 12
 _ROUNDS: Final = 30
 _NODES_PER_CLUSTER: Final = 8
 """n nodes give about sqrt(n / this) clusters, at least two."""
-Units: TypeAlias = npt.NDArray[np.float32]
+type Units = npt.NDArray[np.float32]
 
 
 class MeaningCluster(msgspec.Struct, frozen=True):
@@ -93,7 +93,7 @@ def _centres(units: Units, count: int) -> Units:
     return best
 
 
-def _first_centres(units: Units, count: int, random: "np.random.Generator") -> Units:
+def _first_centres(units: Units, count: int, random: np.random.Generator) -> Units:
     """Choose initial centres by greedy k-means++ (Arthur, Vassilvitskii, 2007).
 
     Of the candidates drawn for each centre, the one that minimises total distance wins.

@@ -1,7 +1,7 @@
 """Computes the energies of all nodes at once, and finds the most energetic ones."""
 
 from collections.abc import Mapping, Sequence
-from typing import Final, TypeAlias
+from typing import Final
 
 import numpy as np
 import numpy.typing as npt
@@ -9,7 +9,7 @@ import numpy.typing as npt
 from crdt.graph.energy import HALF_LIFE, HOUR_MS, LANDMARK_MS
 from crdt.index.graph_index import VISIBLE, GraphIndex
 
-Energies: TypeAlias = npt.NDArray[np.float64]
+type Energies = npt.NDArray[np.float64]
 _MOST_EXPONENT: Final = 1000
 """Cap on log2 of an energy, so that a clock far ahead causes no overflow."""
 

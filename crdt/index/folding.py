@@ -4,7 +4,7 @@ A fold builds new columns while the old ones are in use, and replaces them at th
 """
 
 from collections.abc import Callable, Generator, Iterator
-from typing import Final, TypeVar
+from typing import Final
 
 import numpy as np
 import numpy.typing as npt
@@ -15,8 +15,6 @@ _LEAST_RECENT: Final = 16_384
 _MOST_RECENT: Final = 65_536
 """Maximum number of recent entries that a fold sorts in one step."""
 _RECENT_FRACTION: Final = 16
-
-_Value = TypeVar("_Value", bound=np.generic)
 
 
 class Folding:
@@ -50,9 +48,9 @@ class Folding:
         return True
 
 
-def inserted(
-    old: npt.NDArray[_Value], places: npt.NDArray[np.intp], new: npt.NDArray[_Value]
-) -> Generator[None, None, npt.NDArray[_Value]]:
+def inserted[Value: np.generic](
+    old: npt.NDArray[Value], places: npt.NDArray[np.intp], new: npt.NDArray[Value]
+) -> Generator[None, None, npt.NDArray[Value]]:
     """Return what `numpy.insert` does for ascending places; yield after each step."""
     merged = np.empty(len(old) + len(new), old.dtype)
     for start in range(0, len(old) + 1, STEP):

@@ -87,7 +87,7 @@ class KeyTable:
         first, end = bisect_left(hashes, wanted), bisect_right(hashes, wanted)
         return [*numbers[first:end], *found]
 
-    def hashes(self) -> "npt.NDArray[np.uint64]":
+    def hashes(self) -> npt.NDArray[np.uint64]:
         """Return the `key_hash` of each key, at the place of its number."""
         # In this order, a concurrent fold duplicates entries instead of hiding them.
         first, recent = self._recent_hashes

@@ -6,16 +6,14 @@ Rules of this file:
 2. How many numbers a vector has (its dimension) is a matter of the model.
 """
 
-from typing import TypeAlias
-
 import numpy as np
 import numpy.typing as npt
 
-Vectors: TypeAlias = npt.NDArray[np.int8]
+type Vectors = npt.NDArray[np.int8]
 """One vector per row."""
 
 
-def quantise(embeddings: "npt.NDArray[np.float32]") -> Vectors:
+def quantise(embeddings: npt.NDArray[np.float32]) -> Vectors:
     """Return embeddings, one per row, as small integers; the largest becomes 127."""
     largest = np.abs(embeddings).max(axis=1, keepdims=True)
     scale = np.divide(127.0, largest, out=np.zeros_like(largest), where=largest > 0)

@@ -87,7 +87,7 @@ class SignIndex:
         self._signs, self._is_held = signs, is_held
 
 
-def _signs(vectors: Vectors) -> "npt.NDArray[np.uint64]":
+def _signs(vectors: Vectors) -> npt.NDArray[np.uint64]:
     """Return the signs of vectors, a row of words for each."""
     packed = np.packbits(vectors > 0, axis=1)
     missing = -packed.shape[1] % _WORD_BYTES

@@ -7,13 +7,13 @@ link anything with everything, and it says so when it stopped at its bound.
 import heapq
 from collections.abc import Callable, Iterator
 from itertools import pairwise
-from typing import Final, Literal, TypeAlias
+from typing import Final, Literal
 
 from crdt.errors import SearchBudgetError
 from crdt.index.graph_index import GraphIndex
 from fractality_client.messages import Message
 
-Direction: TypeAlias = Literal["out", "in", "both"]
+type Direction = Literal["out", "in", "both"]
 
 ATP_RANGE: Final = (0.05, 20.0)
 """Energies are clamped to this range when the cost of a step is computed."""

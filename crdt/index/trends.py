@@ -18,11 +18,11 @@ trends is chance, however many nodes there are.
 import math
 from collections import Counter
 from collections.abc import Iterable, Sequence
-from typing import Final, Literal, TypeAlias
+from typing import Final, Literal
 
 import msgspec
 
-TrendKind: TypeAlias = Literal["rising", "falling", "burst"]
+type TrendKind = Literal["rising", "falling", "burst"]
 
 FALSE_SHARE: Final = 0.01
 EARLIER_WINDOWS: Final = 4

@@ -6,12 +6,12 @@ It may have words that no text has any more. These match nothing.
 import re
 from collections import defaultdict, deque
 from collections.abc import Callable, Iterable, Iterator
-from typing import Final, TypeAlias
+from typing import Final
 
 _MAX_PENDING: Final = 1_000_000
 """Limit for the characters of pending texts. Above it, reloading is cheaper."""
 
-SpelledWord: TypeAlias = tuple[str, str]
+type SpelledWord = tuple[str, str]
 """A term, and how it is written: with its accents, or else as the term."""
 
 

@@ -15,7 +15,7 @@ import unicodedata
 from collections.abc import Callable
 from enum import Enum
 from functools import cache, lru_cache
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 from cryptography import exceptions
@@ -28,7 +28,7 @@ from crdt.confidential import Confidential
 from crdt.errors import ForgedError
 from crdt.ids import FIRST_DEVICE_CLIENT, DeviceId, PersonId
 
-Randomness: TypeAlias = Callable[[int], bytes]
+type Randomness = Callable[[int], bytes]
 """Returns that many fresh random bytes."""
 _NONCE: Final = bytes(12)
 KEY_BYTES: Final = 32
@@ -43,7 +43,7 @@ _ID_BYTES: Final = 16
 
 
 @cache
-def _hpke() -> "hpke.Suite":
+def _hpke() -> hpke.Suite:
     return hpke.Suite(hpke.KEM.X25519, hpke.KDF.HKDF_SHA256, hpke.AEAD.AES_256_GCM)
 
 
@@ -152,7 +152,7 @@ def is_signature(
 
 
 @lru_cache(maxsize=256)
-def _verifying_key(public_key: bytes) -> "ed25519.Ed25519PublicKey":
+def _verifying_key(public_key: bytes) -> ed25519.Ed25519PublicKey:
     return ed25519.Ed25519PublicKey.from_public_bytes(public_key)
 
 

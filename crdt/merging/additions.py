@@ -14,14 +14,14 @@ import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from itertools import groupby
-from typing import Final, NamedTuple, TypeAlias
+from typing import Final, NamedTuple
 
 from crdt.merging.blocks import BlockKind, TextBlock, unticked
 from crdt.merging.fences import is_data
 from crdt.merging.line_difference import equal_places
 from crdt.merging.tables import row_key
 
-BlockPair: TypeAlias = tuple[TextBlock | None, TextBlock | None]
+type BlockPair = tuple[TextBlock | None, TextBlock | None]
 """One block of the result, as each side has it."""
 _LABEL: Final = re.compile(r"[^:\uff1a\n]{1,80}[:\uff1a]++[*_]*+")
 _PROMPT: Final = re.compile(r".*(?:[:?\uff1a\uff1f]|\*\*)")

@@ -3,7 +3,7 @@
 import re
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
-from typing import Final, TypeAlias
+from typing import Final
 
 from crdt.merging.blocks import BlockKind, TextBlock, unticked
 from crdt.merging.fences import is_data
@@ -24,7 +24,7 @@ _CORRECTED: Final = 0.6
 _COMPLETED: Final = 0.99
 """A task's ticked line is its heir, rather than the line of its next recurrence."""
 _MULTILINE: Final = BlockKind.FENCE, BlockKind.TABLE
-_Path: TypeAlias = "tuple[TextBlock, TextBlock, _Path] | None"
+type _Path = "tuple[TextBlock, TextBlock, _Path] | None"
 
 
 class Alignment:

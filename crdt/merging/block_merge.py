@@ -10,7 +10,7 @@ Rules of this file:
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from itertools import takewhile
-from typing import NamedTuple, TypeAlias
+from typing import NamedTuple
 
 from crdt.merging.additions import BlockPair, are_mostly_equal, united
 from crdt.merging.alignment import Alignment, aligned_sides
@@ -20,9 +20,7 @@ from crdt.merging.line_difference import Hunk, hunks
 from crdt.merging.moves import BlockMoves
 from crdt.merging.results import MergedText
 
-EditMerger: TypeAlias = Callable[
-    [TextBlock | None, TextBlock, TextBlock], MergedText | None
-]
+type EditMerger = Callable[[TextBlock | None, TextBlock, TextBlock], MergedText | None]
 """Merges two versions of a block, given their base. Returns None if both must stay."""
 
 

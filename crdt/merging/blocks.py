@@ -66,7 +66,7 @@ class TextBlock:
     after: str | None = None
     depth: int = _TEXT_DEPTH
     """The nesting depth. A block's parent is the nearest shallower block above it."""
-    parent: "TextBlock | None" = None
+    parent: TextBlock | None = None
     is_in_comment: bool = False
     """Whether it stands between lines of `%%`, where plugins keep their data."""
     is_in_loose_list: bool = False
@@ -84,7 +84,7 @@ class TextBlock:
         """Whether it is a heading, or a bold line that stands for one."""
         return self.depth <= _LABEL_DEPTH
 
-    def ancestors(self) -> Iterator["TextBlock"]:
+    def ancestors(self) -> Iterator[TextBlock]:
         """Yield the items and headings above it, the nearest first."""
         block = self
         while block.parent is not None:

@@ -11,10 +11,10 @@ Rules of this file:
 import json
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence, Set
-from typing import Any, Final, TypeAlias, TypeGuard
+from typing import Any, Final, TypeGuard
 
-Bookmark: TypeAlias = dict[str, Any]
-FlatBookmarks: TypeAlias = dict[str, dict[str, Any]]
+type Bookmark = dict[str, Any]
+type FlatBookmarks = dict[str, dict[str, Any]]
 """Maps each bookmark's key, in file order, to its `fields` and its `group` key."""
 _TOP: Final = ""
 _TARGET: Final = ("path", "subpath", "query", "url")

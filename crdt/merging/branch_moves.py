@@ -135,7 +135,7 @@ def with_all_moves(*texts: str, removals_win: bool = False) -> RearrangedTexts |
     _repeat([each for each in two.parents() if each in left], two, base, one)
     if not all(each.is_writable() for each in (base, one, two)):
         return None
-    before, one_text, two_text = map(written_outline, roots, texts)
+    before, one_text, two_text = map(written_outline, roots, texts, strict=True)
     is_disputed = bool(removed) or not wanted.items() <= two.parents().items()
     return RearrangedTexts(before, one_text, two_text, is_disputed)
 

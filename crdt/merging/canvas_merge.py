@@ -9,7 +9,7 @@ Rules of this file:
 
 import codecs
 from collections.abc import Container
-from typing import Any, Final, NamedTuple, TypeAlias
+from typing import Any, Final, NamedTuple
 
 import msgspec
 
@@ -24,8 +24,8 @@ _TOGETHER: Final = (
     ("file", "subpath"),
 )
 _GROUPS: Final = {name: group for group in _TOGETHER for name in group}
-_Fields: TypeAlias = dict[str, Any]
-_ById: TypeAlias = dict[str, _Fields]
+type _Fields = dict[str, Any]
+type _ById = dict[str, _Fields]
 
 
 class MergedCanvas(NamedTuple):

@@ -45,7 +45,7 @@ class CheckedLine(NamedTuple):
 
     number: int
     content: LineContent
-    parent: "CheckedLine | None"
+    parent: CheckedLine | None
     is_heading: bool
     """Also true for a bold label, and for the title of a callout."""
     is_item: bool

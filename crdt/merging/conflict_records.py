@@ -12,7 +12,7 @@ import re
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from itertools import count, islice
-from typing import Annotated, Any, Final, Literal, TypeAlias
+from typing import Annotated, Any, Final, Literal
 
 import msgspec
 
@@ -36,10 +36,10 @@ _MAX_CANDIDATES: Final = 16
 _NAME: Final = re.compile(re.escape(CONFLICT) + "[0-9a-f]{12}")
 _PLACEHOLDER: Final = "|\0 conflict0000|\n"
 """A line that nobody has written, and that can stand in a table."""
-ConflictKind: TypeAlias = Literal["edits", "stale_save"]
-NotePart: TypeAlias = Literal["text", "front"]
+type ConflictKind = Literal["edits", "stale_save"]
+type NotePart = Literal["text", "front"]
 _Count = Annotated[int, msgspec.Meta(ge=0)]
-_Edits: TypeAlias = tuple[tuple[_Count, _Count, str], ...]
+type _Edits = tuple[tuple[_Count, _Count, str], ...]
 
 
 class ConflictRecord(msgspec.Struct, frozen=True):

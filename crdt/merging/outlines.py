@@ -57,8 +57,8 @@ class OutlineNode:
     form: LineForm = field(default_factory=LineForm)
     gap: str = ""
     """The empty lines before it."""
-    parent: "OutlineNode | None" = None
-    children: "list[OutlineNode]" = field(default_factory=list)
+    parent: OutlineNode | None = None
+    children: list[OutlineNode] = field(default_factory=list)
     id: int = 0
     """The same in all versions of a text; 0 until it is matched."""
     is_rearranged: bool = False
@@ -75,18 +75,18 @@ class OutlineNode:
         return " ".join(self.text.replace("\\", "").split())
 
     @property
-    def subtopics(self) -> "list[OutlineNode]":
+    def subtopics(self) -> list[OutlineNode]:
         """The children that are headings or list items."""
         return [each for each in self.children if each.is_topic]
 
-    def walk(self) -> Iterator["OutlineNode"]:
+    def walk(self) -> Iterator[OutlineNode]:
         """Yield this node and its descendants, in text order."""
         waiting = [self]
         while waiting:
             yield (node := waiting.pop())
             waiting += reversed(node.children)
 
-    def ancestors(self) -> Iterator["OutlineNode"]:
+    def ancestors(self) -> Iterator[OutlineNode]:
         """Yield the nodes above it, the nearest first."""
         node = self
         while node.parent is not None:

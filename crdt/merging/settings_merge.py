@@ -18,13 +18,13 @@ import json
 import re
 from collections.abc import Iterator, Sequence
 from functools import partial
-from typing import Any, Final, NamedTuple, NoReturn, TypeAlias
+from typing import Any, Final, NamedTuple, NoReturn
 
 from crdt.graph.records import is_shallow
 from crdt.merging.bookmarks import are_bookmarks, flat_bookmarks, merge_bookmarks
 
 MAX_SETTINGS_BYTES: Final = 4 * 1024 * 1024
-_Path: TypeAlias = tuple[str, ...]
+type _Path = tuple[str, ...]
 _ABSENT: Final = object()
 _SETS: Final = ((), ("enabledCssSnippets",))
 _BOOKMARKS: Final = "items"

@@ -100,7 +100,7 @@ def _with_moves(*texts: str) -> MergedText | None:
     added = _changed(*(a[len(b) :] for a, b in zip(whole, texts, strict=True)))
 
     def merge(*bodies: str) -> MergedText:
-        versions = [*map(operator.add, fronts, bodies)]
+        versions = [*map(operator.add, fronts, bodies, strict=True)]
         clean = _checked_merge(*versions)
         return _by_parts(*versions) if clean is None else MergedText(clean)
 

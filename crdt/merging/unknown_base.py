@@ -12,7 +12,7 @@ Rules of this file:
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain, pairwise, product, starmap
-from typing import Final, NamedTuple, TypeVar
+from typing import Final, NamedTuple
 
 from crdt.merging.additions import are_mostly_equal, filled_in
 from crdt.merging.blocks import BlockKind, TextBlock, markdown_blocks, plain_blocks
@@ -34,7 +34,6 @@ from crdt.merging.text_merge import merge_texts
 from crdt.yjs.text_difference import lines_of
 
 _MOST_PAIRS: Final = 400
-_T = TypeVar("_T")
 
 
 class _ExchangedEdits(NamedTuple):
@@ -52,7 +51,7 @@ class _Passage(NamedTuple):
     text: str
     blocks: Sequence[TextBlock]
 
-    def cut(self, places: Sequence[tuple[int, int]]) -> Iterator["_Passage"]:
+    def cut(self, places: Sequence[tuple[int, int]]) -> Iterator[_Passage]:
         """Yield the passages before, in, between and after ranges of blocks. The empty
         lines around a range are outside it.
         """
@@ -282,7 +281,7 @@ def _is_edited_block(one: TextBlock, two: TextBlock) -> bool:
     )
 
 
-def _pairs(ones: Sequence[_T], twos: Sequence[_T]) -> Iterable[tuple[_T, _T]]:
+def _pairs[T](ones: Sequence[T], twos: Sequence[T]) -> Iterable[tuple[T, T]]:
     """Return all pairs; if they are too many, those equally far from an end."""
     if len(ones) * len(twos) <= _MOST_PAIRS:
         return product(ones, twos)

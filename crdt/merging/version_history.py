@@ -21,7 +21,7 @@ this file:
 from collections.abc import Callable, Iterable, Sequence
 from contextlib import suppress
 from itertools import islice
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -47,7 +47,7 @@ that corrections end.
 """
 _COMPARED: Final = 12
 """The number of a side's latest versions that are searched for a text or a line."""
-AuthorOf: TypeAlias = Callable[[Version], SideAuthor]
+type AuthorOf = Callable[[Version], SideAuthor]
 
 
 class Meeting(msgspec.Struct, frozen=True):

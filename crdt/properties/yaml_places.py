@@ -22,8 +22,8 @@ class YamlPlace(msgspec.Struct, frozen=True):
     """An alias counts as a scalar."""
     is_flow: bool = False
     """Whether a list or mapping stands in brackets."""
-    values: tuple["YamlPlace", ...] = ()
-    names: tuple["YamlPlace", ...] = ()
+    values: tuple[YamlPlace, ...] = ()
+    names: tuple[YamlPlace, ...] = ()
 
 
 def root_place(text: str) -> YamlPlace | None:

@@ -5,14 +5,14 @@ reported by `author`. The two differ only for energy imported from a file. So a 
 claims can be ignored once it is removed.
 """
 
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
 
 import apsw
 
 from crdt.graph import energy
 from crdt.graph.energy import Accumulator
 
-EnergyPlace: TypeAlias = tuple[int, int, int, int]
+type EnergyPlace = tuple[int, int, int, int]
 """(node, pulsing device, half-life, reporting device), by number."""
 _ROWS: Final = (
     "SELECT device, half_life, landmark, author,"

@@ -3,7 +3,7 @@
 import sys
 from collections.abc import Iterator
 from types import TracebackType
-from typing import Any, Final, Self, TypeAlias, cast
+from typing import Any, Final, Self, cast
 
 from crdt.graph.derived import is_derived
 from crdt.graph.records import SHARED_STATE_KEY, Edge, Metadata, Node
@@ -20,7 +20,7 @@ from crdt.store.database import Database
 from crdt.store.devices import OWN_DEVICE, device_ids
 from crdt.store.sqlite_errors import store_errors
 
-Accumulators: TypeAlias = dict[tuple[DeviceId, int], float]
+type Accumulators = dict[tuple[DeviceId, int], float]
 """A node's energy totals (log2, forward-decayed), by device and half-life."""
 _EDGES: Final = (
     f"SELECT {EDGE_COLUMNS} FROM (SELECT edge.* FROM edge"

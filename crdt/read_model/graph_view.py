@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
@@ -12,8 +12,6 @@ from crdt.store.bodies import load_text
 from crdt.store.database import Connection, Database, StoreReader
 from crdt.store.sqlite_errors import store_errors
 
-Found = TypeVar("Found")
-
 
 class GraphView(Protocol):
     """Read access to a graph: a `Replica` or a `CommittedView`."""
@@ -22,7 +20,7 @@ class GraphView(Protocol):
     def index(self) -> GraphIndex:
         """The graph in memory."""
 
-    def read_store(self, read: Callable[[Connection], Found]) -> Found:
+    def read_store[Found](self, read: Callable[[Connection], Found]) -> Found:
         """Return what `read` returns for a connection to the store."""
 
     def read_node(self, key: str) -> Node | None:
@@ -39,7 +37,7 @@ class CommittedView(StoreReader):
         super().__init__(database)
         self.index = index
 
-    def read_store(self, read: Callable[[Connection], Found]) -> Found:
+    def read_store[Found](self, read: Callable[[Connection], Found]) -> Found:
         """Return what `read` returns for a connection to the store."""
         with store_errors():
             return read(self._connection)

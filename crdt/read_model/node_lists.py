@@ -2,7 +2,7 @@
 
 import json
 from collections.abc import Iterable, Sequence
-from typing import Any, Final, Literal, TypeAlias
+from typing import Any, Final, Literal
 
 import apsw
 import msgspec
@@ -16,8 +16,8 @@ from crdt.read_model.origins import IN_FOLDER, PATH
 from crdt.read_model.past.node_past import IN_TRASH_SINCE
 from crdt.read_model.rows import NODE_COLUMNS, to_node
 
-TimeOrder: TypeAlias = Literal["updated", "created"]
-TimePlace: TypeAlias = tuple[int, int]
+type TimeOrder = Literal["updated", "created"]
+type TimePlace = tuple[int, int]
 """A cursor in a list by time: (time in ms, node number)."""
 _ORDERS: Final[dict[TimeOrder, tuple[str, str]]] = {
     "updated": ("updated_ms", "node_by_change"),

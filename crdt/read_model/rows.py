@@ -7,7 +7,7 @@ SQL; `crdt.replica` decides what the rows contain.
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
 
 import apsw
 import msgspec
@@ -27,7 +27,7 @@ from crdt.index.graph_index import (
 from crdt.store.change_feed import FeedStamps
 from fractality_client.messages import Message
 
-_NodeRow: TypeAlias = tuple[str | int | None, ...]
+type _NodeRow = tuple[str | int | None, ...]
 
 NODE_COLUMNS: Final = (
     "key, label, type, network, metadata, created_ms, updated_ms, version,"

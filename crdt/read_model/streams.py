@@ -9,14 +9,14 @@ adds each point to its hour and its day (UTC). Of many pulses in a minute only t
 from collections.abc import Iterable, Iterator
 from itertools import groupby
 from operator import itemgetter
-from typing import Final, Literal, TypeAlias
+from typing import Final, Literal
 
 import apsw
 import msgspec
 
 from crdt.graph import energy
 
-Bucket: TypeAlias = Literal["raw", "hour", "day"]
+type Bucket = Literal["raw", "hour", "day"]
 MINUTE_MS: Final = 60_000
 HOUR_MS: Final = 3_600_000
 DAY_MS: Final = 86_400_000

@@ -4,7 +4,7 @@ import json
 import re
 from collections import Counter
 from collections.abc import Iterable
-from typing import Final, Literal, TypeAlias
+from typing import Final, Literal
 
 import apsw
 import msgspec
@@ -17,7 +17,7 @@ from crdt.index.graph_index import VISIBLE, GraphIndex
 from crdt.read_model.mind_map import ordered_children
 from crdt.read_model.origins import newest_without_file, read_empty_folders, read_files
 
-TreeKind: TypeAlias = Literal["folder", "parent", "tag", "unfiled"]
+type TreeKind = Literal["folder", "parent", "tag", "unfiled"]
 _TAG: Final = "tag:"
 _MAX_UNFILED: Final = 1000
 _NOTE: Final = ".md"

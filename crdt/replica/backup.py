@@ -304,7 +304,7 @@ def verify_seal(file: IO[bytes], key: bytes) -> None:
         raise WrongKeyError(WRONG_PHRASE)
 
 
-def _summed(file: IO[bytes], count: int) -> "hashlib._Hash":
+def _summed(file: IO[bytes], count: int) -> hashlib._Hash:
     """Return a SHA-256 object that has read the next `count` bytes."""
     summed = hashlib.sha256()
     while chunk := file.read(min(count, _CHUNK_BYTES)):

@@ -23,7 +23,7 @@ from collections import defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import cached_property
 from itertools import chain, pairwise
-from typing import Final, NamedTuple, TypeAlias
+from typing import Final, NamedTuple
 
 from crdt.envelope_log.authorship import body_document
 from crdt.envelope_log.chains import ChainStore
@@ -75,7 +75,7 @@ _FIRST_ENERGY: Final = 2**40
 _ENERGY_NODES: Final = 64
 
 
-IsOver: TypeAlias = Callable[[], bool]
+type IsOver = Callable[[], bool]
 """Returns whether a batch's time budget is spent. Each batch still makes progress."""
 
 

@@ -72,7 +72,7 @@ def write_checkpoint(
     randomness: Callable[[int], bytes],
     *,
     is_shared: bool = False,
-) -> Generator[bytes, None, None]:
+) -> Generator[bytes]:
     """Yield the parts of a checkpoint of all that a snapshot shows, and close it.
 
     All changes must be in envelopes and frozen. Use it from one thread, and close the
@@ -197,7 +197,7 @@ def _changes(
 
 def _bodies_by_shard(
     connection: apsw.Connection, shard_secret: bytes
-) -> "Mapping[ShardNumber, array[int]]":
+) -> Mapping[ShardNumber, array[int]]:
     """Return the numbers of all nodes with a body, by the shard of the node."""
     found: defaultdict[ShardNumber, array[int]] = defaultdict(lambda: array("I"))
     for number, key in connection.execute(

@@ -11,7 +11,6 @@ Rules of this file:
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from typing import TypeAlias
 
 import apsw
 
@@ -42,7 +41,7 @@ from crdt.roster.roster import Roster
 from crdt.store.editors import TakenClientError
 from crdt.vectors import EMPTY_CHAIN, MAX_SEQUENCE, ChainHead, VersionVector
 
-Place: TypeAlias = tuple[DeviceId, int]
+type Place = tuple[DeviceId, int]
 """(device, sequence) of an envelope."""
 
 

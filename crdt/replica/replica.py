@@ -10,7 +10,7 @@ Rules of this file:
 from collections.abc import Callable, Generator, Iterable, Mapping, Sequence
 from concurrent.futures import Future
 from pathlib import Path
-from typing import Final, TypeVar
+from typing import Final
 
 from crdt.envelope_log.acknowledgements import Acknowledgements
 from crdt.envelope_log.chains import ChainStore
@@ -55,7 +55,6 @@ from crdt.store.sqlite_errors import store_errors
 from crdt.store.statements import read_statements, write_keys, write_statements
 from crdt.vectors import EMPTY_VECTOR, ChainHead, VersionVector, covers
 
-Found = TypeVar("Found")
 _SHRINKING_STEPS: Final = 8
 """Limit for the steps that shrink the file at shutdown, so that it stays fast."""
 
@@ -228,7 +227,7 @@ class Replica:
         """When each other device was last in contact."""
         return self._acknowledgements.heard_ms
 
-    def read_store(self, read: Callable[[Connection], Found]) -> Found:
+    def read_store[Found](self, read: Callable[[Connection], Found]) -> Found:
         """Read tables that do not belong to the graph; return what `read` returns."""
         with store_errors():
             return read(self._connection)
@@ -242,7 +241,7 @@ class Replica:
         with store_errors():
             return self._writer.bodies.text(number)
 
-    def write_store(
+    def write_store[Found](
         self, write: Callable[[Connection], Found], events: Sequence[Event] = ()
     ) -> Found:
         """Write tables that do not belong to the graph, in one transaction.
@@ -411,7 +410,7 @@ class Replica:
         """The removed, forked devices whose changes still need new client ids."""
         return self._histories.unsplit(self.roster)
 
-    def begin_checkpoint(self) -> Generator[bytes, None, None]:
+    def begin_checkpoint(self) -> Generator[bytes]:
         """Return the parts of a checkpoint of the present state.
 
         Iterate over them in one thread, which may be another one.

@@ -17,7 +17,6 @@ from crdt.keys.identity import Identity
 from crdt.keys.space_keys import EpochKey, SpaceKeys, epoch_key
 from crdt.roster.circle_keys import CircleKeys
 from crdt.roster.epochs import (
-    HeldKeys,
     outermost_keys,
     seal_epoch_key,
     seal_for_recovery,
@@ -78,7 +77,7 @@ def enrol(roster: Roster, identity: Identity, keys: SpaceKeys) -> bytes:
     return make_statement(roster, identity, body)
 
 
-def add(
+def add[HeldKeys: (SpaceKeys, CircleKeys)](
     roster: Roster,
     identity: Identity,
     keys: HeldKeys,
@@ -96,7 +95,7 @@ def add(
     return make_statement(roster, identity, body)
 
 
-def remove(
+def remove[HeldKeys: (SpaceKeys, CircleKeys)](
     roster: Roster,
     identity: Identity,
     keys: HeldKeys,
@@ -153,7 +152,7 @@ def _while_member(roster: Roster, device: DeviceId) -> Roster:
     return roster
 
 
-def _removal(
+def _removal[HeldKeys: (SpaceKeys, CircleKeys)](
     roster: Roster, keys: HeldKeys, device: DeviceId, cut: ChainHead, new: EpochKey
 ) -> Remove:
     remaining = {
@@ -164,7 +163,7 @@ def _removal(
     return Remove(device, cut.sequence, cut.hash, _epoch(roster, keys, new, remaining))
 
 
-def rotate(
+def rotate[HeldKeys: (SpaceKeys, CircleKeys)](
     roster: Roster, identity: Identity, keys: HeldKeys, new_epoch_secret: bytes
 ) -> tuple[bytes, HeldKeys]:
     """Return the statement that begins a new epoch, and `keys` with its key."""
@@ -174,7 +173,7 @@ def rotate(
     return make_statement(roster, identity, body), _with_epoch(keys, new)
 
 
-def grant(
+def grant[HeldKeys: (SpaceKeys, CircleKeys)](
     roster: Roster, identity: Identity, keys: HeldKeys, device: DeviceId
 ) -> bytes:
     """Return the statement that gives a device all epoch keys of this device."""
@@ -207,7 +206,7 @@ def extend_cut(
     return make_statement(roster, identity, ExtendCut(device, head.sequence, head.hash))
 
 
-def rename(
+def rename[HeldKeys: (SpaceKeys, CircleKeys)](
     roster: Roster, identity: Identity, keys: HeldKeys, device: DeviceId, name: str
 ) -> bytes:
     """Return the statement that gives a device a new name."""
@@ -255,7 +254,9 @@ def make_statement(roster: Roster, identity: Identity, body: StatementBody) -> b
     return statement.encoded
 
 
-def _epoch(roster: Roster, keys: HeldKeys, new: EpochKey, members: Members) -> Epoch:
+def _epoch[HeldKeys: (SpaceKeys, CircleKeys)](
+    roster: Roster, keys: HeldKeys, new: EpochKey, members: Members
+) -> Epoch:
     """Return a new epoch: its key for all readers, and the keys of earlier epochs.
 
     If there are too many readers, the senior ones get the key. Others are granted it.
@@ -283,7 +284,9 @@ def _recovery(
     return seal_for_recovery(founding.enrolment.recovery_key, keys, new)
 
 
-def _with_epoch(keys: HeldKeys, new: EpochKey) -> HeldKeys:
+def _with_epoch[HeldKeys: (SpaceKeys, CircleKeys)](
+    keys: HeldKeys, new: EpochKey
+) -> HeldKeys:
     return msgspec.structs.replace(keys, epochs=(*keys.epochs, new))
 
 

@@ -8,7 +8,7 @@ needs a key, only keys that were certainly given count.
 from collections.abc import Iterable, Mapping, Sequence
 from collections.abc import Set as AbstractSet
 from itertools import chain
-from typing import Final, TypeVar
+from typing import Final
 
 import msgspec
 
@@ -22,7 +22,6 @@ from crdt.roster.circle_keys import CircleKeys
 from crdt.roster.conflicts import NOTHING, bits
 from crdt.roster.statement_kinds import Add, Epoch, Grant
 
-HeldKeys = TypeVar("HeldKeys", SpaceKeys, CircleKeys)
 _WRAP_LABEL: Final = "previous epoch key"
 
 
@@ -157,7 +156,7 @@ def wrap_epoch_key(outer: EpochKey, inner: EpochKey) -> bytes:
     return wrap_key(outer.secret, _WRAP_LABEL, inner.id, inner.secret)
 
 
-def unlock_keys(
+def unlock_keys[HeldKeys: (SpaceKeys, CircleKeys)](
     identity: Identity,
     keys: HeldKeys,
     records: Mapping[bytes, EpochRecord],

@@ -12,7 +12,7 @@ from abc import ABC, abstractmethod
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
-from typing import Final, Generic, Self, TypeAlias, TypeVar
+from typing import Final, Self
 
 import msgspec
 
@@ -37,9 +37,7 @@ from crdt.vectors import ChainHead
 MAX_WAITING: Final = 512
 """How many statements are kept while an ancestor of theirs is missing."""
 
-Keys = TypeVar("Keys")
-"""The keys of a space or of a circle."""
-OwnStatement: TypeAlias = bytes | tuple[bytes, Keys]
+type OwnStatement[Keys] = bytes | tuple[bytes, Keys]
 """An encoded statement of this device, with all keys after it if it changes them."""
 
 
@@ -56,7 +54,7 @@ class RosterChange(msgspec.Struct, frozen=True):
     lacks_key: bool
     """Whether this device has not received the key of the present epoch."""
 
-    def followed_by(self, later: "RosterChange") -> "RosterChange":
+    def followed_by(self, later: RosterChange) -> RosterChange:
         """Combine this roster change with a later one."""
         return RosterChange(
             later.roster,
@@ -68,7 +66,7 @@ class RosterChange(msgspec.Struct, frozen=True):
 
 
 @dataclass(frozen=True, slots=True)
-class HeldStatements(ABC, Generic[Keys]):
+class HeldStatements[Keys](ABC):
     """The stored statements of a space or circle, its roster, and its keys."""
 
     identity: Identity
@@ -212,7 +210,7 @@ class Membership(HeldStatements[SpaceKeys]):
                 membership = membership.with_statements((decode_statement(statement),))
         return membership
 
-    def change_since(self, before: "Membership", refused: int = 0) -> RosterChange:
+    def change_since(self, before: Membership, refused: int = 0) -> RosterChange:
         """Return the difference to an earlier membership."""
         known = before.roster.hashes
         return RosterChange(

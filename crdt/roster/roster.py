@@ -12,10 +12,11 @@ from typing import Final, Self
 
 from crdt.ids import DeviceId, SpaceId
 from crdt.keys.identity import Identity
+from crdt.keys.space_keys import SpaceKeys
 from crdt.roster.causal_history import CausalHistory, in_causal_order
+from crdt.roster.circle_keys import CircleKeys
 from crdt.roster.epochs import (
     EpochRecord,
-    HeldKeys,
     epoch_records,
     present_epoch,
     unlock_keys,
@@ -259,7 +260,7 @@ class Roster:
         """
         return self._history.members(self._history.known_to(parents))
 
-    def unlock_epochs(
+    def unlock_epochs[HeldKeys: (SpaceKeys, CircleKeys)](
         self, identity: Identity, keys: HeldKeys, before: Self | None = None
     ) -> HeldKeys:
         """Return `keys` with all epoch keys that this device can decrypt.

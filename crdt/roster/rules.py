@@ -9,7 +9,7 @@ Specification: docs/protocol/roster.md. Rules of this file:
 
 from collections.abc import Callable, Iterable, Mapping
 from enum import StrEnum
-from typing import Final, TypeAlias, assert_never
+from typing import Final, assert_never
 
 import msgspec
 from msgspec.structs import replace
@@ -119,7 +119,7 @@ class Member(msgspec.Struct, frozen=True):
         return self.role is Role.ADMIN and not self.is_removed
 
 
-Members: TypeAlias = Mapping[DeviceId, Member]
+type Members = Mapping[DeviceId, Member]
 
 
 class StatementFault(StrEnum):

@@ -6,7 +6,7 @@ decoder checks them first.
 """
 
 from enum import StrEnum
-from typing import Annotated, Final, TypeAlias
+from typing import Annotated, Final
 
 import msgspec
 
@@ -30,15 +30,15 @@ MAX_KEYS: Final = 64
 MAX_REMOVED_DEVICES: Final = 256
 """How many devices one statement can remove from a circle."""
 
-_SealedKey: TypeAlias = Annotated[
+type _SealedKey = Annotated[
     bytes, msgspec.Meta(min_length=SEALED_KEY_BYTES, max_length=SEALED_KEY_BYTES)
 ]
-_WrappedKey: TypeAlias = Annotated[
+type _WrappedKey = Annotated[
     bytes, msgspec.Meta(min_length=WRAPPED_KEY_BYTES, max_length=WRAPPED_KEY_BYTES)
 ]
 RECOVERY_BYTES: Final = SEAL_BYTES + 3 * KEY_BYTES
 """Size of what is sealed to a person: an epoch's key and two constant secrets."""
-_ForRecovery: TypeAlias = Annotated[
+type _ForRecovery = Annotated[
     bytes, msgspec.Meta(min_length=RECOVERY_BYTES, max_length=RECOVERY_BYTES)
 ]
 
@@ -252,7 +252,7 @@ class RemoveDevices(
     """Their ids in this circle, sorted."""
 
 
-StatementBody: TypeAlias = (
+type StatementBody = (
     Enrol
     | Add
     | Remove

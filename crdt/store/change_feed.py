@@ -48,7 +48,7 @@ class FeedStamps(msgspec.Struct, frozen=True):
     """The sequences of erasures, by key."""
 
     @classmethod
-    def of(cls, events: Sequence[Event], first: int, now_ms: int) -> "FeedStamps":
+    def of(cls, events: Sequence[Event], first: int, now_ms: int) -> FeedStamps:
         """Return the feed positions for events that are numbered from `first`."""
         return cls(
             {e.key: n for n, e in enumerate(events, first) if e.type in NODE_EVENTS},

@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterator
 from contextlib import closing, contextmanager, suppress
 from pathlib import Path, PurePath
 from types import TracebackType
-from typing import Final, Self, TypeAlias, TypeVar
+from typing import Final, Self
 
 import apsw
 
@@ -36,9 +36,8 @@ from crdt.store.store_files import (
 from fractality_client import platform
 from fractality_client.messages import Message
 
-Connection: TypeAlias = apsw.Connection
+Connection = apsw.Connection
 """An open SQLite file."""
-_Found = TypeVar("_Found")
 
 CIPHER: Final = "AEGIS-256"
 _WRITER_CACHE_KIB: Final = 32 * 1024
@@ -375,7 +374,7 @@ class StoreReader:
         with store_errors():
             self._connection.pragma("shrink_memory")
 
-    def in_snapshot(self, read: Callable[[Connection], _Found]) -> _Found:
+    def in_snapshot[Found](self, read: Callable[[Connection], Found]) -> Found:
         """Run several queries on one committed state; raises a `StoreError`."""
         with store_errors(), self._connection:
             found = read(self._connection)

@@ -6,14 +6,12 @@ behind. All functions write in the caller's transaction. See docs/reference/eras
 
 from collections.abc import Iterable, Iterator
 from enum import StrEnum
-from typing import Final, TypeVar
+from typing import Final
 
 import apsw
 import msgspec
 
 from crdt.ids import KEY_END, DeviceId
-
-Stored = TypeVar("Stored")
 
 _PENDING: Final = "erasure "
 _LOST: Final = "lost node "
@@ -177,7 +175,9 @@ def removed_devices(connection: apsw.Connection) -> int:
     return int(connection.execute("SELECT count(*) FROM device WHERE is_former").get)
 
 
-def _read(connection: apsw.Connection, name: str, kind: type[Stored]) -> Stored | None:
+def _read[Stored](
+    connection: apsw.Connection, name: str, kind: type[Stored]
+) -> Stored | None:
     value = connection.execute("SELECT value FROM setting WHERE name = ?", (name,)).get
     return None if value is None else msgspec.msgpack.decode(value, type=kind)
 

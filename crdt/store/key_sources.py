@@ -13,7 +13,7 @@ import os
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
-from typing import Annotated, Final, Literal, TypeAlias
+from typing import Annotated, Final, Literal
 
 import msgspec
 
@@ -45,11 +45,9 @@ CREDENTIAL_NAME: Final = "fractality-store-key"
 MIN_PASSPHRASE_CHARACTERS: Final = 8
 _WRAPPING: Final = "store key under a passphrase"
 
-KeySource: TypeAlias = Literal[
-    "systemd-credential", "keyring", "passphrase", "key-file"
-]
-AskPassphrase: TypeAlias = Callable[[], str]
-ReadCredential: TypeAlias = Callable[[], bytes | None]
+type KeySource = Literal["systemd-credential", "keyring", "passphrase", "key-file"]
+type AskPassphrase = Callable[[], str]
+type ReadCredential = Callable[[], bytes | None]
 """Returns the credential to a process that systemd has not started, if it may."""
 
 
@@ -86,7 +84,7 @@ class _KeyFile(_Record, frozen=True, tag_field="source", tag="key-file"):
     pass
 
 
-_AnyRecord: TypeAlias = _Credential | _Keyring | _Passphrase | _KeyFile
+type _AnyRecord = _Credential | _Keyring | _Passphrase | _KeyFile
 _SOURCES: Final[Mapping[type[_Record], KeySource]] = {
     _Credential: "systemd-credential",
     _Keyring: "keyring",

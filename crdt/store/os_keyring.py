@@ -6,7 +6,7 @@ ends that are known to encrypt, never to those that write plain files or keep no
 
 from collections.abc import Callable, Iterable
 from contextlib import closing
-from typing import Final, Protocol, TypeAlias, TypeVar
+from typing import Final, Protocol
 
 from crdt.errors import KeyringClosedError, KeyUnavailableError
 
@@ -21,7 +21,6 @@ _ENCRYPTING_MODULES: Final = frozenset(
         "keyring.backends.macOS",
     }
 )
-_Result = TypeVar("_Result")
 
 
 class Backend(Protocol):
@@ -62,7 +61,7 @@ class OsKeyring:
         _guarded(lambda: self._backend.delete_password(_SERVICE, entry))
 
 
-OpenKeyring: TypeAlias = Callable[[], OsKeyring | None]
+type OpenKeyring = Callable[[], OsKeyring | None]
 
 
 def open_os_keyring() -> OsKeyring | None:
@@ -106,7 +105,7 @@ def encrypting_backend(backend: Backend) -> Backend | None:
     )
 
 
-def _guarded(call: Callable[[], _Result]) -> _Result:
+def _guarded[Result](call: Callable[[], Result]) -> Result:
     try:
         return call()
     except Exception as error:  # noqa: BLE001  each back end raises what its own library raises

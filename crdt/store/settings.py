@@ -1,7 +1,7 @@
 """Stores how this device synchronises: addresses, shared folders, and a pause."""
 
 from collections.abc import Mapping, Sequence
-from typing import Final, Literal, TypeAlias
+from typing import Final, Literal
 
 import apsw
 import msgspec
@@ -11,7 +11,7 @@ from crdt.ids import DeviceId, NodeKey
 from crdt.store.erasures import ErasedRange, read_erased
 from crdt.store.newcomers import read_withheld
 
-KnownAddresses: TypeAlias = Mapping[DeviceId, Sequence[tuple[str, int]]]
+type KnownAddresses = Mapping[DeviceId, Sequence[tuple[str, int]]]
 """By device, newest first: (address, time in ms when it last worked or was learnt)."""
 
 

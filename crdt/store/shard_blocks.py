@@ -6,7 +6,7 @@ compressed together, as a *block*. It is deleted when no shard needs it any more
 
 import zlib
 from collections.abc import Container, Iterable, Iterator, Sequence
-from typing import Final, TypeAlias
+from typing import Final
 
 import apsw
 import msgspec
@@ -20,7 +20,7 @@ _PLACE_BITS: Final = 10
 _LEVEL: Final = 6
 _QUICK_LEVEL: Final = 2
 """A zlib level that makes blocks 7 % larger, in half the time."""
-SmallShard: TypeAlias = tuple[int, list[bytes]]
+type SmallShard = tuple[int, list[bytes]]
 """(number, updates)."""
 _decode: Final = msgspec.msgpack.Decoder(list[list[bytes]]).decode
 

@@ -20,7 +20,7 @@ from collections import OrderedDict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import groupby
 from operator import itemgetter
-from typing import Final, Self, TypeAlias
+from typing import Final, Self
 
 import apsw
 import msgspec
@@ -39,9 +39,9 @@ from crdt.yjs.update import (
 )
 from fractality_client.messages import Message
 
-Entry: TypeAlias = tuple[str, str, str]
+type Entry = tuple[str, str, str]
 """(map name, map key, value)."""
-EntryKey: TypeAlias = tuple[str, str]
+type EntryKey = tuple[str, str]
 """(map name, map key)."""
 
 LOADED_BYTES: Final = 6 * 1024 * 1024

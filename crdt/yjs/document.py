@@ -13,7 +13,7 @@ Rules of this file:
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from collections.abc import Set as AbstractSet
 from itertools import islice
-from typing import Any, Final, Generic, TypeAlias, TypeVar
+from typing import Any, Final
 
 import msgspec
 import pycrdt
@@ -41,8 +41,7 @@ from crdt.yjs.update import (
     parse,
 )
 
-_AnyDocument: TypeAlias = "pycrdt.Doc[pycrdt.Map[str]] | pycrdt.Doc[pycrdt.Text]"
-_Root = TypeVar("_Root", "pycrdt.Map[str]", "pycrdt.Text")
+type _AnyDocument = "pycrdt.Doc[pycrdt.Map[str]] | pycrdt.Doc[pycrdt.Text]"
 _APPLIED_ALONE: Final = 30
 """An update with more items is merged into the text before the library loads both. So
 the library takes the items in an order in which few are in each other's way."""
@@ -53,10 +52,10 @@ _AUTHORS: Final = 4
 _decode_map: Final = msgspec.json.Decoder(dict[str, Any]).decode
 
 
-class _SavedDocument(Generic[_Root]):
+class _SavedDocument[Root: (pycrdt.Map[str], pycrdt.Text)]:
     """The methods for saving and comparing that shard and body documents share."""
 
-    _document: "pycrdt.Doc[_Root]"
+    _document: pycrdt.Doc[Root]
 
     def clocks(self) -> dict[int, int]:
         """Return how far each client's changes are merged without a gap."""
@@ -155,7 +154,7 @@ class BodyDocument(_SavedDocument["pycrdt.Text"]):
         self,
         client_id: int,
         updates: Iterable[bytes],
-        summary: "BodySummary | None" = None,
+        summary: BodySummary | None = None,
     ) -> None:
         """Build the body from its updates, in order.
 
@@ -203,7 +202,7 @@ class BodyDocument(_SavedDocument["pycrdt.Text"]):
             _apply(self._document, update)
 
     @property
-    def summary(self) -> "BodySummary":
+    def summary(self) -> BodySummary:
         """A summary of all its updates, computed once and then kept up to date."""
         if self._summary is None:
             merged = merge(self._updates) if self._updates else EMPTY_UPDATE

@@ -50,9 +50,9 @@ class _Client(msgspec.Struct):
     id: int
     end: int = 0
     """One past its last clock."""
-    starts: "array[int]" = msgspec.field(default_factory=lambda: array("i"))
+    starts: array[int] = msgspec.field(default_factory=lambda: array("i"))
     """First clock of each run, ascending."""
-    rows: "array[int]" = msgspec.field(default_factory=lambda: array("i"))
+    rows: array[int] = msgspec.field(default_factory=lambda: array("i"))
     """The row of each run."""
     is_closed: bool = False
     """Whether an item of another client begins where its last run ends."""

@@ -11,14 +11,14 @@ finds the same matches, also among equally good ones (`tests/vectors/patience.js
 
 from bisect import bisect_left
 from collections.abc import Hashable, Iterator, Sequence
-from typing import Final, TypeAlias
+from typing import Final
 
 MAX_DEPTH: Final = 64
 """Gaps nest at most so deep, which bounds the time. Real paragraphs exceed ten."""
 
-Match: TypeAlias = tuple[int, int]
+type Match = tuple[int, int]
 """The positions of equal elements, on the left and on the right."""
-_Gap: TypeAlias = tuple[range, range]
+type _Gap = tuple[range, range]
 _REPEATED: Final = -1
 
 

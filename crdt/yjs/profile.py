@@ -5,7 +5,7 @@ these documents never hold, such as nested types, is refused and so can do no ha
 """
 
 from collections.abc import Callable, Mapping
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -23,7 +23,7 @@ ANY: Final = 8
 ONE_STRING: Final = b"\x01\x77"
 """The first two bytes of an `Any` content that is one string."""
 
-ContentReader: TypeAlias = Callable[[bytes, int], tuple[int, int]]
+type ContentReader = Callable[[bytes, int], tuple[int, int]]
 """(update, position) to (number of clocks the content takes, position after it)."""
 
 

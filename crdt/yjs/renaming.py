@@ -13,7 +13,7 @@ from contextlib import suppress
 from graphlib import CycleError, TopologicalSorter
 from itertools import pairwise
 from operator import itemgetter
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -35,7 +35,7 @@ from crdt.yjs.structs import (
 )
 from crdt.yjs.varint import encode_number, read_number, read_text
 
-Names: TypeAlias = Mapping[int, Sequence[tuple[int, int]]]
+type Names = Mapping[int, Sequence[tuple[int, int]]]
 """By client id: (clock, new client id), ascending. The elements from this clock on have
 the new client id, and clocks from 0 on."""
 
@@ -70,7 +70,7 @@ def replace_clients(
 
 def _renamed_parts(
     update: bytes, profile: Profile, names: Names
-) -> "tuple[dict[int, list[_Piece]], dict[int, list[_Piece]], bytes]":
+) -> tuple[dict[int, list[_Piece]], dict[int, list[_Piece]], bytes]:
     """Return the structs that keep their ids, the other ones, and the deletions."""
     kept = defaultdict[int, list[_Piece]](list)
     renamed = defaultdict[int, list[_Piece]](list)
@@ -136,7 +136,7 @@ class _Struct(msgspec.Struct, frozen=True):
     place: ItemId
     length: int
 
-    def parts(self, cuts: Sequence[int]) -> "Iterator[_Struct]":
+    def parts(self, cuts: Sequence[int]) -> Iterator[_Struct]:
         """Yield the parts of the struct, split at the clocks `cuts`."""
         if not cuts:
             yield self
@@ -147,7 +147,7 @@ class _Struct(msgspec.Struct, frozen=True):
         yield from before.parts(cuts[:middle])
         yield from after.parts(cuts[middle + 1 :])
 
-    def split(self, at: int) -> "tuple[_Struct, _Struct]":
+    def split(self, at: int) -> tuple[_Struct, _Struct]:
         """Split the struct before its element number `at`, as the Yjs library does."""
         client, clock = self.place
         place, length = (client, clock + at), self.length - at

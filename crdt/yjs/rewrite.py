@@ -10,7 +10,7 @@ limit stays whole, and deletions come last. Specification: docs/protocol/yjs-upd
 
 from collections import deque
 from collections.abc import Iterator, Mapping, Sequence
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -18,7 +18,7 @@ from crdt.yjs.profile import Profile
 from crdt.yjs.structs import ParsedStructs, read_struct
 from crdt.yjs.varint import encode_number, read_number
 
-Deletes: TypeAlias = Mapping[int, Sequence[tuple[int, int]]]
+type Deletes = Mapping[int, Sequence[tuple[int, int]]]
 """Half-open ranges of clocks by client id. They are sorted and do not touch."""
 _NO_DELETES: Final = b"\x00"
 _NO_CLIENTS: Final = b"\x00"

@@ -6,7 +6,7 @@ position, adds what it reads to `ParsedStructs`, and returns the position after 
 
 import re
 from bisect import bisect_right
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -29,13 +29,13 @@ HAS_RIGHT: Final = 0x40
 HAS_LEFT: Final = 0x80
 _BEYOND_16_BITS: Final = re.compile("[\U00010000-\U0010ffff]")
 
-ItemId: TypeAlias = tuple[int, int]
+type ItemId = tuple[int, int]
 """(client id, clock) of one element of a document."""
-ClockRange: TypeAlias = tuple[int, int]
+type ClockRange = tuple[int, int]
 """Half-open range of clocks: (first, one past the last)."""
 
 
-TextItem: TypeAlias = tuple[int, int, int, ItemId | None, ItemId | None]
+type TextItem = tuple[int, int, int, ItemId | None, ItemId | None]
 """(client id, clock, number of clocks, left neighbour, right neighbour) in a text."""
 
 

@@ -161,7 +161,7 @@ def _bracket(word: str) -> str:
 
 
 @cache
-def _token() -> "regex.Pattern[str]":
+def _token() -> regex.Pattern[str]:
     """Return a pattern for a word of a script with spaces, or one grapheme cluster."""
     return regex.compile(rf"{_WORD}|\X", regex.V1)
 

@@ -9,7 +9,7 @@ from collections import defaultdict
 from collections.abc import AsyncIterator, Callable, Collection
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import asynccontextmanager
-from typing import Final, NoReturn, Self, TypeAlias
+from typing import Final, NoReturn, Self
 from weakref import WeakSet
 
 import msgspec
@@ -33,7 +33,7 @@ from daemon.access.tickets import AccessTickets
 from daemon.core.writer.owner import Owner
 
 logger = logging.getLogger(__name__)
-Holder: TypeAlias = BrowserSession | Phone | Program
+type Holder = BrowserSession | Phone | Program
 """An API client with its own token."""
 _KEEP_SECONDS: Final = 2.0
 """Delay before programs' requests are stored, so that many share one write."""

@@ -133,9 +133,9 @@ class Browsers:
         self._is_stored = True
         return tuple(self._sessions.values())
 
-    def adopt_sessions(self, other: "Browsers") -> None:
+    def adopt_sessions(self, other: Browsers) -> None:
         """Admit the sessions of `other`, too."""
-        self._sessions = other._sessions | self._sessions  # noqa: SLF001  # the same class
+        self._sessions = other._sessions | self._sessions  # the same class
 
     def store_anew(self) -> None:
         """Mark all sessions as not yet stored."""

@@ -9,7 +9,7 @@ Specification: docs/reference/programs.md. Rules of this file:
 from collections import defaultdict, deque
 from collections.abc import Callable, Collection, Iterable, Sequence
 from itertools import chain
-from typing import Final, Literal, TypeAlias
+from typing import Final, Literal
 
 from crdt.confidential import Confidential
 from crdt.errors import ConflictError, NotFoundError, RefusedError
@@ -19,7 +19,7 @@ from crdt.store.programs import MAX_USES, Program, ProgramUse
 from daemon.access.secrets import TOKEN_BYTES, secret_hash, secret_text
 from fractality_client.messages import Message
 
-ProgramRight: TypeAlias = Literal["read", "write", "replace", "matches"]
+type ProgramRight = Literal["read", "write", "replace", "matches"]
 """A permission that a request can require of a program."""
 MAX_PROGRAMS: Final = 64
 MAX_KEYS: Final = 20

@@ -8,7 +8,7 @@ outside.
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Final, Literal, TypeAlias
+from typing import Final, Literal
 
 import msgspec
 
@@ -30,7 +30,7 @@ _LETTERS: Final = "BCDFGHJKLMNPQRSTVWXZ"
 """Without vowels, so that a code is no word (RFC 8628, section 6.1)."""
 _CODE_LETTERS: Final = 8
 
-TokenRequestState: TypeAlias = Literal["pending", "approved", "declined"]
+type TokenRequestState = Literal["pending", "approved", "declined"]
 
 
 class TooManyRequestsError(RefusedError):

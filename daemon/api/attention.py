@@ -28,7 +28,7 @@ from daemon.sync.devices.status_messages import explain
 from daemon.system.attention import Attention, AttentionLevel
 from fractality_client.messages import Message
 
-_LEVELS: Final = get_args(AttentionLevel)
+_LEVELS: Final = get_args(AttentionLevel.__value__)
 _SETTLE_SECONDS: Final = 0.5
 _BUSY: Final = Message("attention.spaces_busy", "shared spaces are being updated")
 _HIDDEN: Final = Message(

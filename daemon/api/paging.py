@@ -1,14 +1,11 @@
 """Cuts a list that is in memory into pages."""
 
 from collections.abc import Callable, Sequence
-from typing import TypeVar
 
 from daemon.api.cursors import decode_cursor, encode_cursor
 
-Entry = TypeVar("Entry")
 
-
-def page_of(
+def page_of[Entry](
     entries: Sequence[Entry],
     name: Callable[[Entry], str],
     limit: int,

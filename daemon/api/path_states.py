@@ -75,7 +75,7 @@ class _Place(msgspec.Struct, frozen=True):
 
     service: Service
     folder: NotesFolder
-    kept: "KeptFolder | None"
+    kept: KeptFolder | None
     inner: str = ""
 
 

@@ -45,7 +45,7 @@ async def note_matches(call: ScopedCall, circle: str | None) -> NoteMatches:
     return NoteMatches(items, pending, cause, saved_from)
 
 
-def post_document(circle: Circle, post: "IndexedPost") -> CirclePost:
+def post_document(circle: Circle, post: IndexedPost) -> CirclePost:
     """Return a post with its excerpt."""
     return _document(circle, post, post.title, post.excerpt)
 
@@ -65,7 +65,7 @@ async def stored_post_documents(
 
 
 def _document(
-    circle: Circle, of: "IndexedPost | Contribution", title: str, excerpt: str
+    circle: Circle, of: IndexedPost | Contribution, title: str, excerpt: str
 ) -> CirclePost:
     records, post, author = circle.records, of.id, of.author
     replies = records.replies.of_post(author, of.reference)
@@ -88,7 +88,7 @@ def _document(
     )
 
 
-def match_document(circle: Circle, match: "NoteMatch") -> PostMatch:
+def match_document(circle: Circle, match: NoteMatch) -> PostMatch:
     """Return the API form of a matching post, without the note that it matches."""
     return PostMatch(post_document(circle, match.post), round(match.score, 4))
 

@@ -11,7 +11,7 @@ import logging
 import re
 from collections.abc import Awaitable, Callable, Mapping
 from http import HTTPStatus
-from typing import Any, Concatenate, Final, Literal, TypeAlias, overload
+from typing import Any, Concatenate, Final, Literal, overload
 from urllib.parse import unquote_to_bytes
 
 import msgspec
@@ -75,10 +75,10 @@ class Call(ScopedCall, frozen=True):
         ]
 
 
-_Handle: TypeAlias = Callable[[web.Request], Awaitable[web.StreamResponse]]
-Handler: TypeAlias = Callable[..., Awaitable[web.StreamResponse]]
+type _Handle = Callable[[web.Request], Awaitable[web.StreamResponse]]
+type Handler = Callable[..., Awaitable[web.StreamResponse]]
 """Takes a `Call`, and `query` or `body` or both if it needs them."""
-ScopedHandler: TypeAlias = Callable[
+type ScopedHandler = Callable[
     Concatenate[ScopedCall, ...], Awaitable[web.StreamResponse]
 ]
 

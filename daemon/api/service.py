@@ -5,7 +5,7 @@ from collections.abc import Awaitable, Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from pathlib import Path
-from typing import TYPE_CHECKING, Final, TypeVar
+from typing import TYPE_CHECKING, Final
 
 import msgspec
 
@@ -68,7 +68,6 @@ from transport.rate_limit import TokenBucket
 if TYPE_CHECKING:
     from daemon.circles.matching.matching import Matching
 
-Result = TypeVar("Result")
 _BAD_CODES: Final = 10
 """The number of wrong sign-in codes per minute before rate limiting begins."""
 
@@ -134,12 +133,12 @@ class ScopedService(ServedHome, kw_only=True):
     """Whether it is a shared space. Then `home` is its folder in the home."""
     real_key: Callable[[str], str]
     """Of a shared space: returns the key of the node that a request means by a key."""
-    personal: "Service | None"
+    personal: Service | None
     """Of a shared space: the daemon's personal space."""
-    spaces: SharedSpaces["Service"]
+    spaces: SharedSpaces[Service]
     """All shared spaces of the daemon."""
-    space_joiner: SpaceJoiner["Service"]
-    waiting_spaces: WaitingSpaces["Service"]
+    space_joiner: SpaceJoiner[Service]
+    waiting_spaces: WaitingSpaces[Service]
     invitations: SpaceInvitations | None = None
     """Of a shared space: its invitations that last for days."""
     coordinator: SpaceCoordinator
@@ -164,7 +163,7 @@ class ScopedService(ServedHome, kw_only=True):
     publishing: Publishing
     note_posting: NotePosting
     bridge: Bridge
-    matching: Callable[[], "Matching"]
+    matching: Callable[[], Matching]
     """Returns the component that matches notes with posts; the first call starts it."""
     checks: Callable[[CircleId], CheckStatus]
     """Returns how many contributions of a circle are checked."""
@@ -201,12 +200,12 @@ class ScopedService(ServedHome, kw_only=True):
     lacks it; None if the node has no attachment.
     """
 
-    async def read(self, question: Callable[[GraphReader], Result]) -> Result:
+    async def read[Result](self, question: Callable[[GraphReader], Result]) -> Result:
         """Run a read that would block the event loop in the reader's thread."""
         loop = asyncio.get_running_loop()
         return await loop.run_in_executor(self.threads, question, self.slow_reader)
 
-    async def search(self, question: Callable[[GraphReader], Result]) -> Result:
+    async def search[Result](self, question: Callable[[GraphReader], Result]) -> Result:
         """Run a query in the reader's thread, once the full-text index has the last
         edits.
         """
@@ -250,12 +249,12 @@ class Service(ScopedService, kw_only=True):
     events: EventLog
     wikilinks: Wikilinks
 
-    def other_spaces(self) -> "list[Service]":
+    def other_spaces(self) -> list[Service]:
         """Return the daemon's other spaces that are open."""
         found = (self.personal or self, *self.spaces.opened)
         return [each for each in found if each is not self]
 
-    def covered_spaces(self) -> "list[Service]":
+    def covered_spaces(self) -> list[Service]:
         """Return a shared space alone, or the personal one with all that are open."""
         return [self] if self.is_shared else [self, *self.spaces.opened]
 

@@ -152,7 +152,7 @@ async def post_file_move(call: Call, body: FileMoveContent) -> web.Response:
     return _answer(plan, sharing.space_at(person, to))
 
 
-def _answer(plan: "Crossing", space: RunningSpace | None) -> web.Response:
+def _answer(plan: Crossing, space: RunningSpace | None) -> web.Response:
     notes = [each for each in plan.embedded if each.endswith(".md")]
     files = sorted({*plan.embedded} - {*notes})
     return json_response(

@@ -104,7 +104,7 @@ def _title(entry: AttentionDocument) -> str:
     return f"{entry.space_name}, {subject}" if entry.space_name else subject
 
 
-async def _conflicts(service: Service, vault: Path) -> list["ListedConflict"]:
+async def _conflicts(service: Service, vault: Path) -> list[ListedConflict]:
     """Return the conflicts of all spaces; only those in the vault show their sides."""
     from daemon.notes.folders.status_note import ListedConflict
 

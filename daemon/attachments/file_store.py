@@ -180,7 +180,7 @@ class FileStore:
                 held.append(HeldFile(file.hash, file.size, used_ms))
         return held
 
-    def begin(self) -> "NewFile":
+    def begin(self) -> NewFile:
         """Begin to add a file, in pieces; raises a `StoreError`."""
         salt = self._randomness(SALT_BYTES)
         path = self._folder / f"{salt[:16].hex()}{_NEW}"

@@ -7,7 +7,7 @@ import asyncio
 from collections.abc import Collection, Coroutine, Iterable, Iterator
 from contextlib import suppress
 from itertools import chain
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 from crdt.errors import DamagedError, NotFoundError, StoreError
 from crdt.graph.records import Metadata, Node
@@ -16,8 +16,6 @@ from daemon.attachments.described import described_file, file_metadata, hash_of
 from fractality_client.messages import Message
 from transport.file_sync.fetching import WantedFile
 from transport.file_sync.piece_tree import piece_count
-
-Result = TypeVar("Result")
 
 _REMEMBERED_PIECES: Final = 32
 """Pieces that `open` buffers: 8 MiB, so that most files are read only once."""
@@ -111,5 +109,5 @@ class AttachmentsInThreads:
         for index in range(start, piece_count(wanted.size)):
             yield self._wait(self._attachments.exchange.piece(wanted, index))
 
-    def _wait(self, work: Coroutine[Any, Any, Result]) -> Result:
+    def _wait[Result](self, work: Coroutine[Any, Any, Result]) -> Result:
         return asyncio.run_coroutine_threadsafe(work, self._loop).result()

@@ -4,13 +4,11 @@ import asyncio
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import AsyncExitStack
-from typing import Final, TypeVar
+from typing import Final
 
 from daemon.attachments.file_store import FileStore, HeldFile
 from transport.file_sync.frames import FileHash
 from transport.lifetime import RunningPart
-
-Result = TypeVar("Result")
 
 _NOTED_MS: Final = 60_000
 """The resolution of a file's last-use time."""
@@ -35,7 +33,7 @@ class LocalFiles(RunningPart):
         for file in await self.run(FileStore.load):
             self.held[file.hash] = file
 
-    async def run(self, work: Callable[[FileStore], Result]) -> Result:
+    async def run[Result](self, work: Callable[[FileStore], Result]) -> Result:
         """Run `work` in the thread of the files, after all earlier work."""
         loop = asyncio.get_running_loop()
         return await loop.run_in_executor(self._threads, work, self.store)

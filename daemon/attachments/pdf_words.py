@@ -54,12 +54,12 @@ class CharacterBox(NamedTuple):
     right: float
     top: float
 
-    def has_centre_of(self, other: "CharacterBox") -> bool:
+    def has_centre_of(self, other: CharacterBox) -> bool:
         """Whether the centre of another box is in this one."""
         x, y = (other.left + other.right) / 2, (other.bottom + other.top) / 2
         return self.left < x < self.right and self.bottom < y < self.top
 
-    def touches(self, other: "CharacterBox") -> bool:
+    def touches(self, other: CharacterBox) -> bool:
         """Whether the two characters are neighbours in a word."""
         gap = max(
             other.left - self.right,

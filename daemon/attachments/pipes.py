@@ -84,7 +84,7 @@ class GivingPipe:
 
 async def open_pipe(
     addresses: Sequence[Address], name: bytes, key: bytes
-) -> AsyncGenerator[bytes, None] | None:
+) -> AsyncGenerator[bytes] | None:
     """Open a TCP connection for file pieces to the first address that answers.
 
     Returns its frames, decrypted with `key`, or None if no address answers.
@@ -97,7 +97,7 @@ async def open_pipe(
 
 async def _frames(
     key: bytes, reader: asyncio.StreamReader, writer: asyncio.StreamWriter
-) -> AsyncGenerator[bytes, None]:
+) -> AsyncGenerator[bytes]:
     seal = PipeSeal(key)
     try:
         while True:

@@ -6,7 +6,7 @@ import subprocess
 import sys
 from collections.abc import Iterable
 from contextlib import suppress
-from typing import Final, Literal, TypeAlias
+from typing import Final, Literal
 
 import msgspec
 
@@ -14,8 +14,8 @@ from crdt.errors import InvalidError
 from crdt.read_model.text_search.plain_text import plain_text
 from daemon.attachments.pdf_worker import PdfExit
 
-TextFormat: TypeAlias = Literal["pdf", "canvas", "text"]
-Problem: TypeAlias = Literal["damaged", "encrypted", "no text layer", "too large"]
+type TextFormat = Literal["pdf", "canvas", "text"]
+type Problem = Literal["damaged", "encrypted", "no text layer", "too large"]
 _WORKER: Final = (sys.executable, "-P", "-m", "daemon.attachments.pdf_worker")
 _TEXT_SUFFIXES: Final = (
     ".adoc",

@@ -6,7 +6,6 @@ before, while a command was busy, is thrown away.
 
 import sys
 from collections.abc import Callable, Collection
-from typing import TypeVar
 
 import click
 
@@ -15,8 +14,6 @@ from daemon.cli.output import hint
 from daemon.cli.text import safe_line
 from daemon.client import ProblemError
 from fractality_client import platform
-
-Result = TypeVar("Result")
 
 
 def confirm(question: str, *, err: bool = True) -> bool:
@@ -35,7 +32,7 @@ def choose(question: str, letters: Collection[str]) -> str | None:
             return answer or None
 
 
-def with_source(
+def with_source[Result](
     send: Callable[[str | None], Result], source: str | None, *, may_ask: bool
 ) -> Result:
     """Call `send(source)`; if the daemon finds the source ambiguous, prompt

@@ -61,7 +61,7 @@ class PlainScreen:
 class LiveScreen:
     """Redraws one screen whenever something changes."""
 
-    def __init__(self, live: "Live") -> None:
+    def __init__(self, live: Live) -> None:
         self._live = live
         self._started = time.monotonic()
         self._title = ""
@@ -117,7 +117,7 @@ def open_screen(*, is_terminal: bool) -> Iterator[DemoScreen]:
         yield LiveScreen(live)
 
 
-def _device_table(devices: Sequence[DeviceView]) -> "Table":
+def _device_table(devices: Sequence[DeviceView]) -> Table:
     """Return the table of devices; equal values in a column have the same colour."""
     from rich.text import Text
 
@@ -139,7 +139,7 @@ def _count(colours: Mapping[str, str], name: str) -> int:
     return sum(known.startswith(f"{name} ") for known in colours) % len(_COLOURS)
 
 
-def _node_table(nodes: Sequence[DemoConsensus], label_width: int) -> "Table":
+def _node_table(nodes: Sequence[DemoConsensus], label_width: int) -> Table:
     table = _table(_NODE_TITLES)
     for node in nodes:
         style = "" if node.status == "consensus" else "dim"
@@ -147,7 +147,7 @@ def _node_table(nodes: Sequence[DemoConsensus], label_width: int) -> "Table":
     return table
 
 
-def _table(titles: Sequence[str]) -> "Table":
+def _table(titles: Sequence[str]) -> Table:
     from rich.box import SIMPLE_HEAD
     from rich.table import Table
 

@@ -10,7 +10,7 @@ from datetime import date, datetime, timedelta
 from functools import cache
 from importlib.resources import files
 from operator import itemgetter
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -22,7 +22,7 @@ _TOKEN: Final = re.compile(
 )
 _PLAIN_SIGNS: Final = "0123456789,"
 _WIDELY_USED: Final = "en de fr es pt it nl ru pl uk tr sv da nb fi cs id zh-cn ja ko"
-_Runs: TypeAlias = list[tuple[int, str]]
+type _Runs = list[tuple[int, str]]
 """A step function, as (first number, value) pairs."""
 
 

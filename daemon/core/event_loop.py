@@ -4,10 +4,9 @@ import asyncio
 import selectors
 import time
 from collections.abc import Callable, Coroutine
-from typing import Any, TypeAlias, TypeVar
+from typing import Any
 
-Result = TypeVar("Result")
-_Ready: TypeAlias = tuple[selectors.SelectorKey, int]
+type _Ready = tuple[selectors.SelectorKey, int]
 
 
 class _StallSelector(selectors.DefaultSelector):
@@ -56,7 +55,7 @@ class MeasuredLoop(asyncio.SelectorEventLoop):
         self._stalls.longest_seconds = 0.0
 
 
-def run_measured(
+def run_measured[Result](
     main: Coroutine[Any, Any, Result], clock: Callable[[], float] = time.monotonic
 ) -> Result:
     """Do as `asyncio.run`, on a loop that measures its stalls by `clock`."""

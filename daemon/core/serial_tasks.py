@@ -3,9 +3,7 @@
 import asyncio
 from collections.abc import Callable, Coroutine
 from functools import partial, wraps
-from typing import Any, Concatenate, ParamSpec, Protocol, TypeVar
-
-Result = TypeVar("Result")
+from typing import Any, Concatenate, Protocol
 
 
 class SerialTasks:
@@ -15,7 +13,9 @@ class SerialTasks:
         self._lock = asyncio.Lock()
         self._running: set[asyncio.Task[Any]] = set()
 
-    async def run(self, work: Callable[[], Coroutine[Any, Any, Result]]) -> Result:
+    async def run[Result](
+        self, work: Callable[[], Coroutine[Any, Any, Result]]
+    ) -> Result:
         """Run `work` after all earlier work, and return its result."""
         task = asyncio.create_task(self._alone(work))
         self._running.add(task)
@@ -26,11 +26,13 @@ class SerialTasks:
         """Wait until all work is done."""
         await asyncio.gather(*self._running, return_exceptions=True)
 
-    async def _alone(self, work: Callable[[], Coroutine[Any, Any, Result]]) -> Result:
+    async def _alone[Result](
+        self, work: Callable[[], Coroutine[Any, Any, Result]]
+    ) -> Result:
         async with self._lock:
             return await work()
 
-    def _ended(self, task: "asyncio.Task[Any]") -> None:
+    def _ended(self, task: asyncio.Task[Any]) -> None:
         self._running.discard(task)
         if not task.cancelled():
             task.exception()  # the caller gets it; it may have stopped waiting
@@ -44,13 +46,9 @@ class Changing(Protocol):
         """The queue in which the object's `serial` methods run."""
 
 
-_Changing = TypeVar("_Changing", bound=Changing)
-_Parameters = ParamSpec("_Parameters")
-
-
-def serial(
-    method: Callable[Concatenate[_Changing, _Parameters], Coroutine[Any, Any, Result]],
-) -> Callable[Concatenate[_Changing, _Parameters], Coroutine[Any, Any, Result]]:
+def serial[Owner: Changing, **Parameters, Result](
+    method: Callable[Concatenate[Owner, Parameters], Coroutine[Any, Any, Result]],
+) -> Callable[Concatenate[Owner, Parameters], Coroutine[Any, Any, Result]]:
     """Let a method run alone and to its end, even if its caller is cancelled.
 
     Such a method must not await another one of the same object: that is a deadlock.
@@ -58,7 +56,7 @@ def serial(
 
     @wraps(method)
     async def run(
-        self: _Changing, /, *args: _Parameters.args, **names: _Parameters.kwargs
+        self: Owner, /, *args: Parameters.args, **names: Parameters.kwargs
     ) -> Result:
         return await self.changes.run(partial(method, self, *args, **names))
 

@@ -21,7 +21,7 @@ from collections.abc import Callable, Coroutine, Mapping
 from contextlib import AsyncExitStack, suppress
 from functools import partial
 from pathlib import Path
-from typing import Any, Final, Literal, Protocol, TypeAlias, TypeVar
+from typing import Any, Final, Literal, Protocol
 
 import msgspec
 
@@ -53,8 +53,7 @@ from daemon.embeddings.vector_sharing import VectorSharing
 from transport.lifetime import RunningPart, run_apart
 from transport.waiting import first_answer, wait_at_most
 
-Result = TypeVar("Result")
-WaitsFor: TypeAlias = Literal["power", "device"]
+type WaitsFor = Literal["power", "device"]
 
 PROGRESS: Final = "embedding.progress"
 """The type of the events that tell how many texts wait."""
@@ -80,7 +79,7 @@ _LEAST_PAUSE_SECONDS: Final = 0.1
 class Read(Protocol):
     """Runs a query on the `VectorSearch`, in its reader thread."""
 
-    def __call__(
+    def __call__[Result](
         self, question: Callable[[VectorSearch], Result], /
     ) -> Coroutine[Any, Any, Result]:
         """Return the query's result."""

@@ -13,7 +13,7 @@ import secrets
 from collections.abc import Callable, Collection, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import AsyncExitStack
-from typing import Final, TypeVar
+from typing import Final
 
 import msgspec
 
@@ -33,7 +33,6 @@ from fractality_client.messages import Message
 from transport.lifetime import RunningPart, run_apart
 
 logger = logging.getLogger(__name__)
-Result = TypeVar("Result")
 
 _NAME_WORDS: Final = 2
 _FITTING_WORDS: Final = 6
@@ -214,13 +213,15 @@ class Land(RunningPart):
                 )
             )
 
-    async def _read(self, question: Callable[[LandReader], Result]) -> Result:
+    async def _read[Result](self, question: Callable[[LandReader], Result]) -> Result:
         """Run a query in the reader thread; positions it computes are saved later."""
         answer = await self._in_thread(question)
         self._was_asked.set()
         return answer
 
-    async def _in_thread(self, question: Callable[[LandReader], Result]) -> Result:
+    async def _in_thread[Result](
+        self, question: Callable[[LandReader], Result]
+    ) -> Result:
         loop = asyncio.get_running_loop()
         return await loop.run_in_executor(self._threads, question, self._reader)
 

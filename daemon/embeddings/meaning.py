@@ -15,7 +15,7 @@ from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import AsyncExitStack
 from pathlib import Path
-from typing import Final, TypeVar
+from typing import Final
 
 import msgspec
 
@@ -39,8 +39,6 @@ from daemon.embeddings.progress import fraction_done
 from daemon.embeddings.vector_sharing import VectorSharing
 from fractality_client.messages import Message
 from transport.lifetime import RunningPart
-
-Result = TypeVar("Result")
 
 NOT_YET: Final = Message(
     "meaning.not_embedded_yet",
@@ -213,7 +211,7 @@ class Meaning(RunningPart):
         if self._queue is not None:
             self._queue.committed(committed)
 
-    async def read(self, question: Callable[[VectorSearch], Result]) -> Result:
+    async def read[Result](self, question: Callable[[VectorSearch], Result]) -> Result:
         """Run `question` in the reader thread, and return its result."""
         loop = asyncio.get_running_loop()
         async with self._reading:

@@ -7,7 +7,7 @@ that comes earlier loads the rest itself.
 import asyncio
 import logging
 from collections.abc import Awaitable, Callable
-from typing import Final, TypeAlias, TypeVar
+from typing import Final
 
 from crdt.errors import StoreError
 from crdt.store.database import StoreReader
@@ -17,10 +17,9 @@ _DELAY_SECONDS: Final = 1.0
 """Delay before the warm-up, so that first requests and connections go ahead."""
 _PAUSE_SECONDS: Final = 0.005
 
-_Step: TypeAlias = Callable[[], Awaitable[bool]]
+type _Step = Callable[[], Awaitable[bool]]
 """Loads a part, and returns whether more is left."""
 
-_Reader = TypeVar("_Reader", bound=StoreReader)
 
 logger = logging.getLogger(__name__)
 
@@ -40,7 +39,9 @@ async def _repeat(step: _Step) -> None:
         logger.warning("could not prepare the search: %s", error)
 
 
-def load_uncached(reader: _Reader, load: Callable[[_Reader], bool]) -> bool:
+def load_uncached[Reader: StoreReader](
+    reader: Reader, load: Callable[[Reader], bool]
+) -> bool:
     """Return `load(reader)`, then drop the database's page cache: no search
     needs it.
     """

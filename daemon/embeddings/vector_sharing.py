@@ -10,7 +10,7 @@ import logging
 from collections import defaultdict
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from contextlib import suppress
-from typing import Final, Protocol, TypeAlias
+from typing import Final, Protocol
 
 import msgspec
 
@@ -36,9 +36,9 @@ CONNECT_MS: Final = 10_000
 """How long a device waits for its connections after starting."""
 _OFF: Final = EmbeddingState(None, is_computing=False, computed=0)
 
-Embed: TypeAlias = Callable[[Mapping[bytes, str]], Awaitable[Mapping[bytes, bytes]]]
+type Embed = Callable[[Mapping[bytes, str]], Awaitable[Mapping[bytes, bytes]]]
 """Computes the vectors of texts; input and result are keyed by the text's hash."""
-LookUp: TypeAlias = Callable[[bytes, Sequence[bytes]], Awaitable[list[bytes]]]
+type LookUp = Callable[[bytes, Sequence[bytes]], Awaitable[list[bytes]]]
 """Given a model's hash and text hashes, returns each stored vector, or empty bytes."""
 
 
@@ -57,7 +57,7 @@ class _Peer(msgspec.Struct):
 
     state: EmbeddingState
     silent_until_ms: int = 0
-    awaited: "tuple[int, asyncio.Future[Sequence[bytes] | None]] | None" = None
+    awaited: tuple[int, asyncio.Future[Sequence[bytes] | None]] | None = None
     """The number of our request, and its response: None if there will be none."""
     wanted: VectorsWanted | None = None
     """Its latest request, until the lookup begins."""

@@ -6,7 +6,7 @@ little as possible; any loss is reported with its position and the reason.
 
 import hashlib
 from collections.abc import Iterator
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
 
 import msgspec
 
@@ -38,8 +38,8 @@ from daemon.formats.labels import clipped, label_of
 from daemon.formats.records import Imported, RecordFailure
 from fractality_client.messages import Message
 
-EdgeCommand: TypeAlias = ImportEdge | PutEdge
-NodeCommand: TypeAlias = ImportNode | PutNode
+type EdgeCommand = ImportEdge | PutEdge
+type NodeCommand = ImportNode | PutNode
 _HASH_DIGITS: Final = 16
 _encode: Final = msgspec.json.Encoder().encode
 

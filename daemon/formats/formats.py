@@ -45,7 +45,7 @@ class FormatReader(msgspec.Struct, frozen=True):
     if it has any.
     """
 
-    def gzipped(self, name: str) -> "FormatReader":
+    def gzipped(self, name: str) -> FormatReader:
         """Return the reader for the same format, compressed by gzip."""
         unpack = partial(decompressed, suffix=".gz", name=name)
         return FormatReader(

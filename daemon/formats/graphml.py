@@ -16,7 +16,7 @@ Bodies and energy are not written, because those programs cannot use them.
 import json
 import re
 from collections.abc import Iterable, Iterator, Mapping
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
 from xml.sax.saxutils import escape, quoteattr
 
 import msgspec
@@ -34,7 +34,7 @@ _ESCAPED: Final = "json:"
 _UNWRITABLE: Final = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\ufffe\uffff]")
 _CARRIAGE_RETURN: Final = {"\r": "&#13;"}
 
-_Columns: TypeAlias = Mapping[str, tuple[str, str]]
+type _Columns = Mapping[str, tuple[str, str]]
 """Attribute name to (key id, attribute type)."""
 _NODE_FIELDS: Final = ("label", "type", "network", "created_at", "updated_at")
 _EDGE_FIELDS: Final = ("type", "created_at")

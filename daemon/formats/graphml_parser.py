@@ -8,7 +8,7 @@ Rules of this file:
 """
 
 import math
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
 
 import msgspec
 
@@ -28,7 +28,7 @@ _LABELS: Final = frozenset(("NodeLabel", "EdgeLabel", "Label.Text"))
 _MEMBERS: Final = {"AttributeLabel": "attributes", "MethodLabel": "methods"}
 """The elements of a class in yEd's UML drawings, and how they are called here."""
 
-Values: TypeAlias = dict[str, Any]
+type Values = dict[str, Any]
 """Attributes by their names, each of the type that its key declares."""
 
 

@@ -8,7 +8,7 @@ compressed: an edge takes about ten bytes.
 import zlib
 from collections import deque
 from collections.abc import Iterator
-from typing import Final, Generic, TypeVar
+from typing import Final
 
 import msgspec
 
@@ -19,10 +19,8 @@ MAX_HELD_BYTES: Final = 256 * 1024 * 1024
 _BLOCK_RECORDS: Final = 4096
 _FASTEST: Final = 1
 
-Record = TypeVar("Record")
 
-
-class HeldRecords(Generic[Record]):
+class HeldRecords[Record]:
     """A first-in, first-out queue of records that is filled once, then drained once."""
 
     def __init__(

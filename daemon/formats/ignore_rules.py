@@ -101,7 +101,7 @@ class IgnoreRules:
             self._folders[path] = any(map(self._is_ignored_itself, ways))
         return self._folders[path]
 
-    def inherit(self, outer: "IgnoreRules", prefix: str) -> None:
+    def inherit(self, outer: IgnoreRules, prefix: str) -> None:
         """Add the rules of an enclosing folder; `prefix` is the path from it to here.
 
         Patterns that match this folder itself do not count: the person chose to sync
@@ -140,7 +140,7 @@ class IgnoreRules:
                     depth = "" if "/" in line.rstrip("/ ") else "**/"
                     yield f"/{literal(folder)}/{depth}{line.removeprefix('/')}"
 
-    def add_inner(self, folder: str, rules: "IgnoreRules") -> None:
+    def add_inner(self, folder: str, rules: IgnoreRules) -> None:
         """Add the rules of a subfolder's ignore file, before any path is checked."""
         self._inner[unicodedata.normalize("NFC", folder)] = rules
 

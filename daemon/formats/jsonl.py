@@ -19,7 +19,7 @@ import hashlib
 import json
 import math
 from collections.abc import Callable, Iterable, Iterator
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 import msgspec
 
@@ -101,8 +101,6 @@ class EdgeLine(msgspec.Struct, frozen=True):
     """True for an edge that follows from a text; else it is left out."""
 
 
-_Line = TypeVar("_Line", NodeLine, EdgeLine)
-_Command = TypeVar("_Command")
 _NODE_NAMES: Final = frozenset(NodeLine.__struct_encode_fields__)
 _EDGE_NAMES: Final = frozenset(EdgeLine.__struct_encode_fields__) - {
     "version",
@@ -356,13 +354,13 @@ def _command(
     raise InvalidError(_LINE, detail)
 
 
-def _converted(
+def _converted[Line: (NodeLine, EdgeLine), Command](
     fields: dict[str, Any],
-    kind: type[_Line],
-    command: Callable[[_Line], _Command],
+    kind: type[Line],
+    command: Callable[[Line], Command],
     *,
     is_export: bool,
-) -> _Command:
+) -> Command:
     """Return the command for a line.
 
     Without a header, one odd field does not cost the line: it becomes metadata.
@@ -380,7 +378,9 @@ def _converted(
         raise fault from None
 
 
-def _with_extras(fields: dict[str, Any], kind: type[_Line]) -> dict[str, Any]:
+def _with_extras[Line: (NodeLine, EdgeLine)](
+    fields: dict[str, Any], kind: type[Line]
+) -> dict[str, Any]:
     """Return `fields` with the names unknown to `kind` moved into the metadata."""
     known = _EDGE_NAMES if kind is EdgeLine else _NODE_NAMES
     extras = {name: value for name, value in fields.items() if name not in known}
@@ -390,7 +390,9 @@ def _with_extras(fields: dict[str, Any], kind: type[_Line]) -> dict[str, Any]:
     return {**fields, "metadata": {**extras, **metadata}}
 
 
-def _softened(fields: dict[str, Any], kind: type[_Line]) -> dict[str, Any]:
+def _softened[Line: (NodeLine, EdgeLine)](
+    fields: dict[str, Any], kind: type[Line]
+) -> dict[str, Any]:
     """Return the fields that have the types of `kind`, and the others as metadata."""
     types = {each.encode_name: each.type for each in msgspec.structs.fields(kind)}
     metadata = fields.get("metadata", {})

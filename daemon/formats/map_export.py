@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from typing import Final, Literal, TypeAlias
+from typing import Final, Literal
 from xml.sax.saxutils import escape
 
 import msgspec
@@ -11,7 +11,7 @@ from daemon.formats import opml_extension as extension
 from daemon.formats.escaping import escaped
 from daemon.formats.opml_extension import OutlineLink
 
-MapFormatName: TypeAlias = Literal["opml", "markdown"]
+type MapFormatName = Literal["opml", "markdown"]
 _CHUNK_CHARACTERS: Final = 256 * 1024
 _MAX_INDENT: Final = 40
 _IN_ATTRIBUTE: Final = {'"': "&quot;", "\n": "&#10;", "\r": "&#13;", "\t": "&#9;"}

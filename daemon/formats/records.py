@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from datetime import date
-from typing import Final, Literal, Protocol, TypeAlias
+from typing import Final, Literal, Protocol
 
 import msgspec
 
@@ -15,7 +15,7 @@ ROW_FORM: Final = "row"
 """The form of a `NotePlace` for a row in a table of nodes."""
 END_FORM: Final = "end"
 """The form of a `NotePlace` for a node that a table of edges names."""
-Omission: TypeAlias = Literal[
+type Omission = Literal[
     "texts",
     "attachments",
     "energy",
@@ -169,12 +169,12 @@ class RecordFailure(msgspec.Struct, frozen=True):
     detail: str
 
 
-KeepFile: TypeAlias = Callable[[Iterable[bytes], str, str], Metadata]
+type KeepFile = Callable[[Iterable[bytes], str, str], Metadata]
 """Stores a file's bytes with its media type; returns metadata that describe it.
 
 The last argument is the hash that the file had when it was last read, empty if that is
 not known. Raises `InvalidError` if the file cannot be kept."""
-Imported: TypeAlias = (
+type Imported = (
     ImportNode
     | PutNode
     | PutBody

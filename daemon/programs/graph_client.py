@@ -2,7 +2,6 @@
 
 from fractality_client.graph_client import (
     TOKEN_VARIABLE,
-    Answer,
     GrantedAccess,
     GraphClient,
     NumberedEvent,
@@ -12,7 +11,6 @@ from fractality_client.graph_client import (
 
 __all__ = [
     "TOKEN_VARIABLE",
-    "Answer",
     "GrantedAccess",
     "GraphClient",
     "NumberedEvent",

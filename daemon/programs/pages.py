@@ -6,13 +6,12 @@ characters or entries does not.
 
 from bisect import bisect_right
 from collections.abc import Iterable
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 import msgspec
 
 PAGE_BYTES: Final = 40_000
 """Some assistants refuse a result of more than 25,000 tokens."""
-Item = TypeVar("Item")
 
 
 def json_size(value: Any) -> int:
@@ -28,7 +27,7 @@ def text_page(text: str, start: int, size: int) -> tuple[str, int | None]:
     return text[start:end], end if end < len(text) else None
 
 
-def list_page(items: Iterable[Item], start: int) -> tuple[list[Item], int | None]:
+def list_page[Item](items: Iterable[Item], start: int) -> tuple[list[Item], int | None]:
     """Return the first items that fit a page, and the offset of the next one, if any.
 
     `start` is the offset of the first item. A page has at least one.

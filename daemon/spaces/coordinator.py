@@ -169,14 +169,14 @@ class SpaceCoordinator(MeshListener):
 
     async def forward_save(
         self, space: str, node: Node, versions: Sequence[bytes], saved: bytes
-    ) -> "SaveOutcome":
+    ) -> SaveOutcome:
         """Decide on a file that was saved at the former path of a moved `node`."""
         from daemon.spaces.late_saves import forward_save
 
         return await forward_save(self._folders.changes, space, node, versions, saved)
 
     @cached_property
-    def _folders(self) -> "VaultFolders":
+    def _folders(self) -> VaultFolders:
         from daemon.spaces.vault_folders import VaultFolders
 
         return VaultFolders(self.person)

@@ -8,7 +8,7 @@ import asyncio
 import secrets
 from collections.abc import Callable
 from contextlib import suppress
-from typing import Final, Generic, TypeVar
+from typing import Final
 
 from msgspec.structs import replace
 
@@ -38,8 +38,6 @@ from transport.pairing.inviter import LIFETIME_MS
 from transport.pairing.messages import PairingFault, Proposal
 from transport.pairing.pairing_code import PairingLink
 from transport.pairing.provisioning import CheckedProvisioning
-
-Served = TypeVar("Served")
 
 _NOT_SHARED: Final = Message(
     "space.personal_code",
@@ -82,7 +80,7 @@ devices.
 """
 
 
-class _Attempt(Generic[Served]):
+class _Attempt[Served]:
     def __init__(self) -> None:
         loop = asyncio.get_running_loop()
         self.proposal: asyncio.Future[Proposal] = loop.create_future()
@@ -93,7 +91,7 @@ class _Attempt(Generic[Served]):
         """The invitation that the person accepted before its inviter was asked."""
 
 
-class SpaceJoiner(Generic[Served]):
+class SpaceJoiner[Served]:
     """Holds the one invitation that waits for the person's answer."""
 
     def __init__(
@@ -167,7 +165,7 @@ class SpaceJoiner(Generic[Served]):
             each.cancel()
         await asyncio.gather(*self._tasks, return_exceptions=True)
 
-    def _forget(self, task: "asyncio.Task[SharedSpace[Served]]") -> None:
+    def _forget(self, task: asyncio.Task[SharedSpace[Served]]) -> None:
         self._tasks.discard(task)
         with suppress(asyncio.CancelledError, FractalityError):
             task.result()  # the request that waited for it may have gone

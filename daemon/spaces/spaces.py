@@ -20,7 +20,7 @@ from contextlib import (
     contextmanager,
 )
 from pathlib import Path
-from typing import Final, Generic, TypeVar
+from typing import Final
 
 from crdt.errors import (
     ConflictError,
@@ -40,7 +40,6 @@ from transport.lifetime import RunningPart
 from transport.waiting import wait_at_most
 
 logger = logging.getLogger(__name__)
-Served = TypeVar("Served")
 
 MAX_SPACES: Final = 32
 _FIRST_RETRY_SECONDS: Final = 5.0
@@ -61,7 +60,7 @@ SPACE_FAULT: Final = Message(
 )
 
 
-class SharedSpace(Generic[Served]):
+class SharedSpace[Served]:
     """One shared space, open or not."""
 
     def __init__(self, folder: Path) -> None:
@@ -102,7 +101,7 @@ class SharedSpace(Generic[Served]):
         return StoreError(message)
 
 
-class SharedSpaces(RunningPart, Generic[Served]):
+class SharedSpaces[Served](RunningPart):
     """The shared spaces of a home. They open in the background."""
 
     def __init__(
@@ -280,7 +279,7 @@ class SharedSpaces(RunningPart, Generic[Served]):
             opening = self._open_space(space.folder)
 
 
-async def _run(
+async def _run[Served](
     space: SharedSpace[Served],
     opening: AbstractAsyncContextManager[Served],
     tell_change: Callable[[], None],

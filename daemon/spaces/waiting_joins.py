@@ -6,7 +6,7 @@ Rule: a request is stored before it waits, so it survives a restart.
 import asyncio
 from contextlib import AsyncExitStack, suppress
 from functools import partial
-from typing import Final, Generic, TypeVar
+from typing import Final
 
 import msgspec
 
@@ -24,15 +24,13 @@ from transport.lifetime import RunningPart
 from transport.pairing.invitation_text import PastedInvitation, parse_invitation
 from transport.waiting import first_answer
 
-Served = TypeVar("Served")
-
 ANSWER_SECONDS: Final = 10.0
 """How long a request may take before the person is told that it waits."""
 _CLOCK_SECONDS: Final = 60.0
 """Timers stop while the machine sleeps, so the expiry is checked this often."""
 
 
-class WaitingSpace(msgspec.Struct, Generic[Served]):
+class WaitingSpace[Served](msgspec.Struct):
     """A request to join a shared space."""
 
     accepted: AcceptedInvitation
@@ -50,7 +48,7 @@ class WaitingSpace(msgspec.Struct, Generic[Served]):
         return None if self.error is None else message_of(self.error)
 
 
-class WaitingSpaces(RunningPart, Generic[Served]):
+class WaitingSpaces[Served](RunningPart):
     """The person's requests to join shared spaces."""
 
     def __init__(
@@ -131,7 +129,7 @@ class WaitingSpaces(RunningPart, Generic[Served]):
         await self._owner.run(lambda replica: replica.write_store(write))
 
 
-async def _cancel(*requests: WaitingSpace[Served]) -> None:
+async def _cancel[Served](*requests: WaitingSpace[Served]) -> None:
     tasks = [each.task for each in requests if each.task is not None]
     for each in tasks:
         each.cancel()

@@ -1,14 +1,14 @@
 """An entry in the list of items that need the person's attention."""
 
-from typing import Literal, TypeAlias
+from typing import Literal
 
 import msgspec
 
-AttentionLevel: TypeAlias = Literal["question", "problem", "waiting", "notice"]
+type AttentionLevel = Literal["question", "problem", "waiting", "notice"]
 """An item's effect on sync: it awaits the person's answer (`question`), is broken
 (`problem`), is incomplete (`waiting`), or is unaffected (`notice`).
 """
-AttentionKind: TypeAlias = Literal[
+type AttentionKind = Literal[
     "space",
     "device",
     "relay",

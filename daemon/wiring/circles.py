@@ -44,7 +44,7 @@ class CircleParts(msgspec.Struct, frozen=True):
     note_posting: NotePosting
     bridge: Bridge
     checkers: VectorCheckers
-    matching: Callable[[], "Matching"]
+    matching: Callable[[], Matching]
 
 
 async def connect_circles(
@@ -73,7 +73,7 @@ async def connect_circles(
     later = await parts.enter_async_context(AsyncExitStack())
 
     @cache
-    def matching() -> "Matching":
+    def matching() -> Matching:
         from daemon.circles.matching.matching import Matching
 
         made = Matching(graph, models, results.tell_matches)

@@ -10,7 +10,7 @@ import time
 from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
-from typing import Final, TypeVar
+from typing import Final
 
 from msgspec.structs import replace
 
@@ -19,7 +19,6 @@ from daemon.core.home.config import Config
 from daemon.core.home.ports import KeptPorts
 from transport.dialing.endpoint import PortInUseError, bind_port
 
-_Bound = TypeVar("_Bound")
 _FREE_PORTS: Final = range(10_000, 20_000)
 """Below the ports that systems give to outgoing connections, so one can be kept."""
 _TRIES: Final = 20
@@ -48,7 +47,7 @@ def bind_peer_port(home: Path, config: Config) -> list[socket.socket]:
     return listening
 
 
-def _bind_some(usual: int, bind: Callable[[int], _Bound]) -> tuple[int, _Bound]:
+def _bind_some[Bound](usual: int, bind: Callable[[int], Bound]) -> tuple[int, Bound]:
     try:
         return usual, bind(usual)
     except PortInUseError:

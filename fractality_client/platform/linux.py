@@ -286,7 +286,7 @@ def is_denied_locally(error: OSError) -> bool:
     return False
 
 
-def address_news() -> "socket.socket | None":
+def address_news() -> socket.socket | None:
     """Return a socket that becomes readable when network addresses change, or None."""
     import socket
 
@@ -315,7 +315,7 @@ def interface_state(name: str) -> tuple[bool, bool]:
     return bool(flags & _RUNNING), bool(flags & _POINT_TO_POINT)
 
 
-def keep_to_interface(hearing: "socket.socket", name: str) -> None:
+def keep_to_interface(hearing: socket.socket, name: str) -> None:
     """Bind a socket to one interface. Otherwise Linux also delivers the multicast that
     other sockets joined on other networks.
     """
@@ -397,7 +397,7 @@ def _table(name: str) -> list[list[str]]:
     return [line.split() for line in lines[1:]]
 
 
-def limit_unsent(connection: "socket.socket", size: int) -> None:
+def limit_unsent(connection: socket.socket, size: int) -> None:
     """Limit the unsent data that the kernel buffers for a TCP connection to `size`
     bytes.
     """

@@ -215,7 +215,7 @@ def is_on_battery() -> bool:
     return "'Battery Power'" in _output("/usr/bin/pmset", "-g", "batt")
 
 
-def limit_unsent(connection: "socket.socket", size: int) -> None:
+def limit_unsent(connection: socket.socket, size: int) -> None:
     connection.setsockopt(_IPPROTO_TCP, _TCP_NOTSENT_LOWAT, size)
 
 

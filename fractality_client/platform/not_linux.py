@@ -33,7 +33,7 @@ def return_free_memory() -> None:
     pass
 
 
-def address_news() -> "socket.socket | None":
+def address_news() -> socket.socket | None:
     return None
 
 
@@ -41,7 +41,7 @@ def interface_state(name: str) -> tuple[bool, bool]:
     return True, False
 
 
-def keep_to_interface(hearing: "socket.socket", name: str) -> None:
+def keep_to_interface(hearing: socket.socket, name: str) -> None:
     pass
 
 

@@ -166,7 +166,7 @@ def lower_priority() -> None:
         os.nice(5)
 
 
-def is_reserved(connection: "socket.socket", part: int) -> bool:
+def is_reserved(connection: socket.socket, part: int) -> bool:
     """Whether a socket's descriptor is in the top `1 / part` of the open file limit."""
     import resource
 
@@ -175,7 +175,7 @@ def is_reserved(connection: "socket.socket", part: int) -> bool:
     return limit != resource.RLIM_INFINITY and connection.fileno() >= first_reserved
 
 
-def claim_port(listening: "socket.socket") -> None:
+def claim_port(listening: socket.socket) -> None:
     """Set up a socket to rebind its port at once after a restart, and exclusively."""
     import socket
 

@@ -267,7 +267,7 @@ def _program_for(kind: str) -> str:
     return "" if has_failed else path.value
 
 
-def is_reserved(connection: "socket.socket", part: int) -> bool:
+def is_reserved(connection: socket.socket, part: int) -> bool:
     import asyncio
 
     selector = getattr(asyncio.get_running_loop(), "_selector", None)
@@ -275,14 +275,14 @@ def is_reserved(connection: "socket.socket", part: int) -> bool:
     return watched >= _MAX_SOCKETS - _MAX_SOCKETS // part
 
 
-def claim_port(listening: "socket.socket") -> None:
+def claim_port(listening: socket.socket) -> None:
     import socket
 
     # With SO_REUSEADDR, any program could take the port away.
     listening.setsockopt(socket.SOL_SOCKET, socket.SO_EXCLUSIVEADDRUSE, 1)
 
 
-def limit_unsent(connection: "socket.socket", size: int) -> None:
+def limit_unsent(connection: socket.socket, size: int) -> None:
     pass
 
 

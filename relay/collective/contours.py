@@ -2,11 +2,11 @@
 
 import math
 from collections.abc import Iterable, Iterator
-from typing import Final, TypeAlias
+from typing import Final
 
-PlanePoint: TypeAlias = tuple[float, float]
-_Corner: TypeAlias = tuple[int, int]
-_Edge: TypeAlias = tuple[_Corner, _Corner]
+type PlanePoint = tuple[float, float]
+type _Corner = tuple[int, int]
+type _Edge = tuple[_Corner, _Corner]
 """A grid edge that a contour crosses: its corners above and below the level."""
 _REACH: Final = 3.0
 """The distance, in hill widths, beyond which a hill is negligible."""

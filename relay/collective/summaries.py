@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -11,7 +11,7 @@ from relay.database.connecting import PostgresConnection
 
 MAX_HIGHLIGHTS: Final = 100
 """How many of its strongest nodes a branch lists, and how many rising ones."""
-Highlight: TypeAlias = tuple[float, bytes]
+type Highlight = tuple[float, bytes]
 """The sort key and id of a node in a list of the strongest or rising nodes."""
 
 

@@ -10,7 +10,7 @@ needs a migration that builds the index again.
 import hashlib
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import pairwise
-from typing import Final, TypeAlias
+from typing import Final
 
 from crdt.errors import InvalidError
 from crdt.read_model.text_search.terms import find_terms, is_word, term_forms
@@ -20,7 +20,7 @@ MAX_QUERY_KEYS: Final = 8
 """The most query words to look up in the index; all are checked in the texts."""
 _LEAST_PLURAL: Final = 4
 
-Phrase: TypeAlias = tuple[str, ...]
+type Phrase = tuple[str, ...]
 """Terms that were typed without a space between them, and are found only together."""
 
 

@@ -3,13 +3,13 @@
 import asyncio
 from collections.abc import AsyncIterator, Collection, Iterator
 from contextlib import asynccontextmanager, contextmanager
-from typing import Final, TypeAlias
+from typing import Final
 
 import asyncpg
 
 from crdt.errors import DiskFullError, StoreError, StoreInUseError
 
-PostgresConnection: TypeAlias = "asyncpg.Connection[asyncpg.Record]"
+type PostgresConnection = "asyncpg.Connection[asyncpg.Record]"
 """An open connection to the relay's database."""
 
 SCHEMA: Final = "relay"

@@ -38,7 +38,7 @@ async def open_mailbox(
     dsn: str | None = None,
     programs: Path | None = None,
     standby: StandbyOptions | None = None,
-) -> "AsyncIterator[Mailbox]":
+) -> AsyncIterator[Mailbox]:
     """Open the database at `dsn`, or else the embedded one in `folder`.
 
     `programs` is the directory of the embedded server's binaries; None searches for it.

@@ -3,7 +3,7 @@
 import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager
-from typing import Any, Final, Protocol, Self, TypeVar
+from typing import Any, Final, Protocol, Self
 
 import asyncpg
 
@@ -14,8 +14,6 @@ from relay.database.connecting import (
     database_errors,
 )
 
-Result = TypeVar("Result")
-
 CONNECTIONS: Final = 4
 """Few are enough: a page of envelopes takes a millisecond."""
 _TRIES: Final = 3
@@ -24,7 +22,7 @@ _TRIES: Final = 3
 class AnyReader(Protocol):
     """The interface for read-only database queries."""
 
-    async def read(
+    async def read[Result](
         self, read: Callable[..., Awaitable[Result]], *arguments: Any
     ) -> Result:
         """Return `read(connection, *arguments)`, or raise a `StoreError`."""
@@ -51,7 +49,7 @@ class DatabaseReader:
             if connection is not None:
                 connection.terminate()
 
-    async def read(
+    async def read[Result](
         self, read: Callable[..., Awaitable[Result]], *arguments: Any
     ) -> Result:
         """Return `read(connection, *arguments)`; try again if the connection is lost.

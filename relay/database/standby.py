@@ -11,7 +11,7 @@ import time
 from collections import deque
 from collections.abc import Awaitable, Callable
 from contextlib import AsyncExitStack, suppress
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 import msgspec
 
@@ -21,7 +21,6 @@ from relay.database.connecting import PostgresConnection
 from relay.database.reader import DatabaseReader
 from transport.lifetime import RunningPart, run_with
 
-Result = TypeVar("Result")
 _log: Final = logging.getLogger(__name__)
 
 COMPARE_SECONDS: Final = 0.5
@@ -111,7 +110,7 @@ class StandbyReader(RunningPart):
         """Whether the standby is current enough to be queried."""
         return self.lag_seconds <= self._max_lag_seconds
 
-    async def read(
+    async def read[Result](
         self, read: Callable[..., Awaitable[Result]], *arguments: Any
     ) -> Result:
         """Return `read(connection, *arguments)`, which may be slightly stale.

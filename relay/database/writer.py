@@ -14,7 +14,7 @@ import asyncio
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from contextlib import AsyncExitStack
 from contextvars import ContextVar
-from typing import Any, Final, TypeAlias, TypeVar
+from typing import Any, Final
 
 import asyncpg
 import msgspec
@@ -33,12 +33,13 @@ from relay.database.connecting import (
 from relay.database.migrating import migrate
 from transport.lifetime import RunningPart, run_with
 
-Request = TypeVar("Request")
-Refusals: TypeAlias = Mapping[int, RefusedError]
+type Refusals = Mapping[int, RefusedError]
 """The refused requests, by their place in the sequence."""
-Kind: TypeAlias = Callable[[PostgresConnection, Sequence[Request]], Awaitable[Refusals]]
+type Kind[Request] = Callable[
+    [PostgresConnection, Sequence[Request]], Awaitable[Refusals]
+]
 """A handler that writes a batch of requests within the current transaction."""
-Preparation: TypeAlias = Callable[[PostgresConnection], Awaitable[None]]
+type Preparation = Callable[[PostgresConnection], Awaitable[None]]
 
 MAY_WRITE: Final[ContextVar[Callable[[], bool]]] = ContextVar(
     "may_write", default=lambda: True
@@ -64,7 +65,7 @@ class _Waiting(msgspec.Struct, eq=False):
     may_write: Callable[[], bool]
 
 
-def one_by_one(
+def one_by_one[Request](
     write: Callable[[PostgresConnection, Request], Awaitable[object]],
 ) -> Kind[Request]:
     """Turn `write`, which handles one request, into a batch handler."""
@@ -109,7 +110,9 @@ class DatabaseWriter(RunningPart):
         parts.callback(self._close)
         await run_with(parts, self._keep_writing())
 
-    async def write(self, kind: Kind[Request], request: Request, size: int = 0) -> None:
+    async def write[Request](
+        self, kind: Kind[Request], request: Request, size: int = 0
+    ) -> None:
         """Carry out a request; it is durable when this returns.
 
         `size` is about how many bytes it adds. If the disk is nearly full, only

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 from datetime import UTC, datetime, timedelta
-from typing import Annotated, Any, Final, TypeAlias, TypeVar, cast
+from typing import Annotated, Any, Final, cast
 
 import strawberry
 
@@ -15,23 +15,20 @@ MAX_PAGE: Final = 100
 MAX_HOURS: Final = 90 * 24
 MAX_STEPS: Final = 4
 
-Resolver = TypeVar("Resolver")
-AskingInfo: TypeAlias = strawberry.Info[Any, Any]
-First: TypeAlias = Annotated[
-    int, strawberry.argument(description=f"At most {MAX_PAGE}.")
-]
-Hours: TypeAlias = Annotated[
+type AskingInfo = strawberry.Info[Any, Any]
+type First = Annotated[int, strawberry.argument(description=f"At most {MAX_PAGE}.")]
+type Hours = Annotated[
     int, strawberry.argument(description=f"How far to look back, at most {MAX_HOURS}.")
 ]
 _MODELS: Final = (
     f"{', '.join(PUBLISHED)}, or a model's tag in {2 * TAG_BYTES} hexadecimal digits"
 )
-ModelName: TypeAlias = Annotated[
+type ModelName = Annotated[
     str, strawberry.argument(description=f"The model that made the vector: {_MODELS}.")
 ]
 
 
-def described(description: str) -> Callable[[Resolver], Resolver]:
+def described[Resolver](description: str) -> Callable[[Resolver], Resolver]:
     """Return `strawberry.field` with a description, in a type that mypy can follow."""
     field = strawberry.field(description=description)
     return cast("Callable[[Resolver], Resolver]", field)

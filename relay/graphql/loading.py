@@ -8,7 +8,7 @@
 
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from datetime import datetime
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 from strawberry.dataloader import DataLoader
 
@@ -31,8 +31,6 @@ from relay.open_circles.similarity import SimilarityQuery, nearest
 
 MAX_ROWS: Final = 5_000
 _REPORT_ROWS: Final = 1_000
-
-Found = TypeVar("Found")
 
 
 def begun(context: Mapping[str, Any], reader: AnyReader) -> dict[str, Any]:
@@ -139,7 +137,7 @@ class MapLoader:
             )
             raise InvalidError("first", detail)
 
-    def _of(
+    def _of[Found](
         self,
         read: Callable[..., Awaitable[Mapping[bytes, Found]]],
         missing: object,

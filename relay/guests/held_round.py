@@ -9,7 +9,7 @@ import math
 from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import Executor
 from random import Random
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 import msgspec
 
@@ -30,8 +30,6 @@ from relay.open_circles.held_circle import HeldCircle
 from relay.open_circles.open_circles import OpenCircles
 from relay.open_circles.reporting import read_texts, read_topics
 
-Found = TypeVar("Found")
-
 MAX_LISTED: Final = 2_000
 """The maximum number of texts that are listed for a guest."""
 FRESH_MS: Final = 1_000
@@ -50,7 +48,9 @@ class RoundDeps(msgspec.Struct, frozen=True):
     reporting: asyncio.Lock = msgspec.field(default_factory=asyncio.Lock)
     """One report is made at a time, so that its memory is needed once."""
 
-    async def compute(self, work: Callable[..., Found], *arguments: Any) -> Found:
+    async def compute[Found](
+        self, work: Callable[..., Found], *arguments: Any
+    ) -> Found:
         """Return `work(*arguments)`, computed outside the event loop."""
         loop = asyncio.get_running_loop()
         return await loop.run_in_executor(self.threads, work, *arguments)

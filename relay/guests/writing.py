@@ -11,7 +11,7 @@ Rules of this file:
 import os
 from collections import defaultdict
 from collections.abc import Collection, Sequence
-from typing import TYPE_CHECKING, Final, TypeAlias
+from typing import TYPE_CHECKING, Final
 
 import msgspec
 
@@ -61,7 +61,7 @@ class NewProposal(_GuestRequest, frozen=True):
     text: str
 
 
-GuestWrite: TypeAlias = NewGuestVotes | UsedCode | NewProposal
+type GuestWrite = NewGuestVotes | UsedCode | NewProposal
 
 
 async def store_requests(

@@ -11,7 +11,7 @@ Specification: docs/protocol/meeting.md.
 import asyncio
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
-from typing import Final, TypeAlias
+from typing import Final
 
 from msgspec.structs import replace
 
@@ -45,7 +45,7 @@ GUEST_SECONDS: Final = 30.0
 INVITATION_SECONDS: Final = 1200.0
 """How long an inviter may stay at a rendezvous: ten minutes, plus time to finish."""
 
-IsMember: TypeAlias = Callable[[SpaceId, DeviceId], Awaitable[bool]]
+type IsMember = Callable[[SpaceId, DeviceId], Awaitable[bool]]
 
 
 class _Attendant:
@@ -62,7 +62,7 @@ class _Attendant:
         except asyncio.QueueFull:
             self.is_out.set()
 
-    def sees(self, other: "_Attendant") -> bool:
+    def sees(self, other: _Attendant) -> bool:
         return other is not self and not (self.seat.is_guest and other.seat.is_guest)
 
 

@@ -11,14 +11,14 @@ import asyncio
 from collections import Counter
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
 from transport.relay.meeting_frames import CALL_BYTES
 from transport.streams.connection import MessageSocket
 
-PassOn: TypeAlias = Callable[[bytes, MessageSocket], Awaitable[None]]
+type PassOn = Callable[[bytes, MessageSocket], Awaitable[None]]
 
 PASS_SECONDS: Final = 10.0
 """The time within which both ends must connect."""

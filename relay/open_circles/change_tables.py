@@ -34,7 +34,7 @@ class CircleRevision(msgspec.Struct, frozen=True):
     serial: int = 0
     stamp: bytes = b""
 
-    def following(self) -> "CircleRevision":
+    def following(self) -> CircleRevision:
         """Return the next revision, with a new random stamp."""
         return CircleRevision(self.serial + 1, os.urandom(STAMP_BYTES))
 

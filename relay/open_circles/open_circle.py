@@ -9,7 +9,7 @@ import asyncio
 from collections import Counter
 from collections.abc import Callable, Sequence
 from contextlib import suppress
-from typing import Final, TypeVar
+from typing import Final
 
 import msgspec
 
@@ -33,8 +33,6 @@ from relay.open_circles.tables import OpenCircleTables
 from transport.circle_sync.frames import NameRange
 from transport.circle_sync.reconciliation import answer_ranges
 from transport.relay.sharing_messages import SHARED
-
-Found = TypeVar("Found")
 
 _HARMLESS: Final = frozenset(
     {RecordFault.DUPLICATE, RecordFault.SUPERSEDED, RecordFault.BEYOND_BOUND}
@@ -76,7 +74,7 @@ class OpenCircle:
         async with self._changing:
             return author in (await self._present()).sets.members
 
-    async def inspect(self, look: Callable[[HeldCircle], Found]) -> Found:
+    async def inspect[Found](self, look: Callable[[HeldCircle], Found]) -> Found:
         """Call `look` on the circle's current records, and return its result."""
         async with self._changing:
             return look(await self._present())

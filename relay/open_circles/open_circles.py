@@ -12,7 +12,7 @@ from collections.abc import AsyncIterator, Callable, Coroutine, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager
 from datetime import UTC, datetime
 from pathlib import Path
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 from consensus.guests.access import link_of
 from crdt.circle_records.items import ItemKind, SetSum
@@ -29,7 +29,6 @@ from relay.open_circles.tables import OpenCircleTables
 from transport.circle_sync.frames import NameRange
 from transport.lifetime import RunningPart, run_with
 
-Found = TypeVar("Found")
 logger = logging.getLogger(__name__)
 
 ARCHIVE_SECONDS: Final = 86_400.0
@@ -106,7 +105,7 @@ class OpenCircles(RunningPart):
         """
         return await self._with(circle, lambda found: found.compare(kind, ranges))
 
-    async def inspect(
+    async def inspect[Found](
         self, circle: CircleId, look: Callable[[HeldCircle], Found]
     ) -> Found:
         """Return the result of `look` on the current records, which it must not retain.
@@ -157,7 +156,7 @@ class OpenCircles(RunningPart):
             for watcher in watched.get(CircleId(circle), ()):
                 watcher.set()
 
-    async def _with(
+    async def _with[Found](
         self,
         circle: CircleId,
         work: Callable[[OpenCircle], Coroutine[None, None, Found]],

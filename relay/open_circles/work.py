@@ -10,12 +10,12 @@
 import hashlib
 from collections.abc import Awaitable, Callable, Iterable, Sequence
 from enum import IntEnum
-from typing import Final, TypeAlias
+from typing import Final
 
 from relay.database.connecting import PostgresConnection
 from relay.open_circles.slices import slice_of
 
-QueuedJob: TypeAlias = Callable[[PostgresConnection, bytes], Awaitable[None]]
+type QueuedJob = Callable[[PostgresConnection, bytes], Awaitable[None]]
 """Does the work for a key; it begins its transactions itself."""
 PREFERENCE_SECONDS: Final = 15.0
 """How long a job waits for the worker with affinity for it, before any may run it."""

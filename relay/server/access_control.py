@@ -53,7 +53,7 @@ class AccessControl(Confidential, frozen=True):
         default_factory=lambda: TokenBuckets(KNOCKS, KNOCKS_PER_SECOND)
     )
 
-    def policy(self, address: str, stun_port: int = 0) -> "ClientPolicy":
+    def policy(self, address: str, stun_port: int = 0) -> ClientPolicy:
         """Return the access policy for a client at `address`."""
         return ClientPolicy(self, address, stun_port)
 

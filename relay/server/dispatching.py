@@ -9,7 +9,7 @@ import logging
 from collections.abc import Awaitable, Callable
 from contextlib import aclosing, suppress
 from functools import partial
-from typing import Final, TypeAlias, assert_never
+from typing import Final, assert_never
 
 import msgspec
 
@@ -32,9 +32,9 @@ from transport.streams.connection import MessageSocket
 
 _log: Final = logging.getLogger(__name__)
 
-Serve: TypeAlias = Callable[[GreetedVisit, str], Awaitable[None]]
+type Serve = Callable[[GreetedVisit, str], Awaitable[None]]
 """Serves a client, given its address, in this process until it disconnects."""
-ServePhone: TypeAlias = Callable[[MessageSocket, BoxPlace], Awaitable[None]]
+type ServePhone = Callable[[MessageSocket, BoxPlace], Awaitable[None]]
 _TRIES: Final = 3
 """A lease may move while a client is being forwarded to its holder."""
 _PAUSE_SECONDS: Final = 0.1
@@ -61,7 +61,7 @@ class _PassedPhone(msgspec.Struct, frozen=True, array_like=True, tag=2):
     place: BoxPlace
 
 
-_Passed: TypeAlias = _PassedVisit | _PassedEnd | _PassedPhone
+type _Passed = _PassedVisit | _PassedEnd | _PassedPhone
 _DECODER: Final[msgspec.msgpack.Decoder[_Passed]] = msgspec.msgpack.Decoder(_Passed)
 
 

@@ -9,7 +9,7 @@ import re
 from collections import Counter
 from collections.abc import Awaitable, Callable
 from http import HTTPStatus
-from typing import Annotated, Final, TypeAlias, TypeVar
+from typing import Annotated, Final
 
 import msgspec
 from aiohttp import web
@@ -40,12 +40,11 @@ LISTED_BY_DEFAULT: Final = 50
 _HEADERS: Final = {"Cache-Control": "no-store", "X-Content-Type-Options": "nosniff"}
 _RETRIED: Final = (GuestFault.TOO_FAST, GuestFault.BUSY)
 
-_Key: TypeAlias = Annotated[str, msgspec.Meta(pattern=r"^[0-9a-f]{64}\Z")]
-_Hex: TypeAlias = Annotated[str, msgspec.Meta(pattern=r"^(?:[0-9a-f]{2})+\Z")]
-_Handle: TypeAlias = Callable[[web.Request], Awaitable[web.Response]]
-_Answer: TypeAlias = Callable[[web.Request, str], Awaitable[object]]
+type _Key = Annotated[str, msgspec.Meta(pattern=r"^[0-9a-f]{64}\Z")]
+type _Hex = Annotated[str, msgspec.Meta(pattern=r"^(?:[0-9a-f]{2})+\Z")]
+type _Handle = Callable[[web.Request], Awaitable[web.Response]]
+type _Answer = Callable[[web.Request, str], Awaitable[object]]
 """Takes a request and its link; returns a document, or None for no content."""
-Body = TypeVar("Body")
 
 
 class _Votes(msgspec.Struct, frozen=True):
@@ -170,7 +169,7 @@ class GuestWeb:
                 raise GuestRefusedError(GuestFault.BUSY)
 
 
-async def _body(request: web.Request, kind: type[Body]) -> Body:
+async def _body[Body](request: web.Request, kind: type[Body]) -> Body:
     try:
         async with asyncio.timeout(BODY_SECONDS):
             body = await request.clone(client_max_size=MAX_BODY_BYTES).read()

@@ -148,7 +148,7 @@ class OpenWeb:
         return response
 
     async def _answer(
-        self, member: "SharingMember", address: str, request: SharingRequest
+        self, member: SharingMember, address: str, request: SharingRequest
     ) -> SharingAnswer:
         """Answer requests about the collective map; pass the rest to `member`."""
         if not isinstance(request, AskRoot | AskBranches | AskNodes):

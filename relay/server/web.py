@@ -9,7 +9,7 @@ from contextlib import aclosing, asynccontextmanager, suppress
 from functools import partial
 from http import HTTPStatus
 from pathlib import Path
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
 
 import msgspec
 from aiohttp import web
@@ -39,7 +39,7 @@ _log: Final = logging.getLogger(__name__)
 _NO_LOG: Final = logging.getLogger(f"{__name__}.aiohttp")
 """aiohttp's log would name the address of each visitor whose request fails."""
 _NO_LOG.disabled = True
-Routes: TypeAlias = Sequence[web.RouteDef]
+type Routes = Sequence[web.RouteDef]
 """HTTP paths with their handlers."""
 
 VISITS: Final = 60

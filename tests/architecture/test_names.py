@@ -19,9 +19,7 @@ def types_of(path: Path) -> Iterator[str]:
         match node:
             case ast.ClassDef(name=name):
                 pass
-            case ast.AnnAssign(
-                target=ast.Name(id=name), annotation=ast.Name(id="TypeAlias")
-            ):
+            case ast.TypeAlias(name=ast.Name(id=name)):
                 pass
             case _:
                 continue

@@ -20,7 +20,7 @@ class Schemas:
     def breaks(self, place, old, new):
         for name in _schema_names(old) - _schema_names(new):
             yield f"{place} no longer refers to {name}"
-        olds, news = map(self._choices, self._documents, (old, new))
+        olds, news = map(self._choices, self._documents, (old, new), strict=False)
         for each in olds:
             found = [[*self._breaks(place, each, other)] for other in news]
             yield from min(found, key=lambda said: ("type" in "".join(said), len(said)))

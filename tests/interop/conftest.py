@@ -6,7 +6,7 @@ import subprocess
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from pathlib import Path
-from typing import IO, Any, Final, TypeAlias
+from typing import IO, Any, Final
 
 import pytest
 
@@ -15,11 +15,11 @@ INSTALL: Final = "run `npm ci` in tests/interop (`make test` does)"
 BROWSER: Final = 2**53 - 1
 """Client id of JavaScript Yjs."""
 
-Ask: TypeAlias = Callable[..., dict[str, Any]]
+type Ask = Callable[..., dict[str, Any]]
 """(updates, edits) to what the document then shows, see yjs_peer.mjs."""
 
 
-def _node(script: str) -> "subprocess.Popen[str]":
+def _node(script: str) -> subprocess.Popen[str]:
     """Run a script of this folder in Node.js."""
     node = shutil.which("node")
     if node is None:

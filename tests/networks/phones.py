@@ -88,7 +88,7 @@ class Phone:
 
     page: Page
 
-    def __init__(self, home: "PhoneHome", name: str) -> None:
+    def __init__(self, home: PhoneHome, name: str) -> None:
         self.machine = home.lab.machine(name, home.lab.home)
         self.faults: list[str] = []
         self.flags: list[str] = []

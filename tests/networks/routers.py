@@ -4,12 +4,12 @@ import re
 import signal
 from contextlib import ExitStack
 from pathlib import Path
-from typing import Final, Literal, TypeAlias
+from typing import Final, Literal
 
 from tests.networks.machines import PEER_PORT, Machine
 from tests.support.daemons.daemons import wait_until
 
-Nat: TypeAlias = Literal["cone", "sym"]
+type Nat = Literal["cone", "sym"]
 """`cone` keeps ports and lets in only answers; `sym` takes a port for each peer."""
 
 INTERNET: Final = "11.22.33"

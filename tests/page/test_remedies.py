@@ -135,7 +135,7 @@ def test_a_restore_leaves_one_entry_with_one_action(browser, house):
 @pytest.fixture(scope="module")
 def entries():
     """An entry for each message that names a command, of all kinds in turn."""
-    found, kinds = [], cycle(get_args(AttentionKind))
+    found, kinds = [], cycle(get_args(AttentionKind.__value__))
     for code, (text, *_) in Sources().templates().items():
         if COMMAND.search(text):
             values = dict.fromkeys(re.findall(r"\{(\w+)", text), "x")
@@ -143,7 +143,7 @@ def entries():
             about = {"space": None, "level": "problem", "kind": next(kinds)}
             said = {"subject": code, "cause": text, "fix": text}
             found += [about | said | {"messages": {"cause": message, "fix": message}}]
-    assert {each["kind"] for each in found} == {*get_args(AttentionKind)}
+    assert {each["kind"] for each in found} == {*get_args(AttentionKind.__value__)}
     return found
 
 

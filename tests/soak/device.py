@@ -14,7 +14,7 @@ from dataclasses import dataclass, field
 from http.client import HTTPConnection, HTTPException
 from pathlib import Path
 from random import Random
-from typing import Final, Self, TypeVar
+from typing import Final, Self
 
 from crdt.graph.energy import MAX_HALF_LIFE
 from tests.soak.lan import DistantApi, Network
@@ -31,7 +31,6 @@ from tests.support.daemons.device_groups import QUIET, joining
 from tests.support.daemons.forked_program import ForkedProcess
 from tests.support.daemons.ledger import Ledger
 
-Ended = TypeVar("Ended")
 PEER_PORT: Final = 7374
 OWN_NOTES: Final = 500
 HALF_LIFE: Final = MAX_HALF_LIFE
@@ -59,7 +58,7 @@ class LanDaemon(Daemon):
         with self.network.entered():
             return super().spawn(*flags)
 
-    def invite(self, other: "LanDaemon") -> None:
+    def invite(self, other: LanDaemon) -> None:
         """Make `other`, which has no home yet, another device of the same person."""
         code = self.api.request("POST", "/v1/pairing", {}).document["code"]
         address = f"{self.network.address}:{PEER_PORT}"
@@ -112,7 +111,7 @@ class Device:
         """Write no more. Fail if something was answered wrongly, or not at all."""
         assert self._stopped_writing(), f"{self.name} has broken a connection"
 
-    def end(self, how: Callable[[], Ended]) -> Ended:
+    def end[Ended](self, how: Callable[[], Ended]) -> Ended:
         """End the daemon, among many writes if it is not at rest.
 
         Returns what `how` returned.

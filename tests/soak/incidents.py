@@ -6,7 +6,7 @@ All that begins also ends, so that afterwards all devices run and reach each oth
 from collections.abc import Iterable, Sequence
 from enum import StrEnum
 from random import Random
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -42,7 +42,7 @@ class Incident(msgspec.Struct, frozen=True):
     begin: float
     end: float
 
-    def excludes(self, other: "Incident") -> bool:
+    def excludes(self, other: Incident) -> bool:
         """Whether both want the same device to be off at the same time."""
         return (
             self.device == other.device
@@ -53,7 +53,7 @@ class Incident(msgspec.Struct, frozen=True):
         )
 
 
-Step: TypeAlias = tuple[float, bool, Incident]
+type Step = tuple[float, bool, Incident]
 """When, whether it is the end, and of what."""
 
 

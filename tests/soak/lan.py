@@ -16,13 +16,13 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import cache
 from http.client import HTTPConnection
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
 from tests.support.daemons.daemons import Api
 
-Direction: TypeAlias = tuple[int, int]
+type Direction = tuple[int, int]
 """The numbers of the networks that send and receive."""
 _NEW_NETWORK: Final = 0x40000000
 """`CLONE_NEWNET` of Linux."""

@@ -11,12 +11,12 @@ When all devices show the same, these laws hold:
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
 
 KEYS: Final = tuple(f"shared/{number}" for number in range(12))
-Found: TypeAlias = Mapping[str, Sequence[Any]]
+type Found = Mapping[str, Sequence[Any]]
 """Label, metadata and body by key, as `exported` returns them."""
-_Said: TypeAlias = tuple[str, str]
+type _Said = tuple[str, str]
 """The key of a note, and a label or a line."""
 
 

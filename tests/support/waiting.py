@@ -6,9 +6,7 @@ nobody. Where there is an event, a test waits for that.
 
 import asyncio
 from collections.abc import Awaitable, Callable
-from typing import Final, TypeVar
-
-Answer = TypeVar("Answer")
+from typing import Final
 
 _PATIENCE_SECONDS: Final = 60
 _PAUSE_SECONDS: Final = 0.002
@@ -24,7 +22,7 @@ async def until(condition: Callable[[], object]) -> None:
     await until_answered(answer, bool)
 
 
-async def until_answered(
+async def until_answered[Answer](
     ask: Callable[[], Awaitable[Answer]], is_right: Callable[[Answer], object]
 ) -> Answer:
     """Return the answer when it is right, or fail when it is not in a minute."""

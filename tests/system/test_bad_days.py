@@ -268,7 +268,7 @@ def on_terminal(
 
 
 @contextmanager
-def terminal(arguments: list[str]) -> Iterator[tuple["subprocess.Popen[bytes]", int]]:
+def terminal(arguments: list[str]) -> Iterator[tuple[subprocess.Popen[bytes], int]]:
     """Run the program on a new terminal; yield it and our end of the terminal."""
     ours, theirs = pty.openpty()
     try:

@@ -24,7 +24,7 @@ KILLS = 5
 
 
 @contextmanager
-def process(home: Path, first: int) -> Iterator["subprocess.Popen[str]"]:
+def process(home: Path, first: int) -> Iterator[subprocess.Popen[str]]:
     """Run a device; kill it when the block ends."""
     command = [sys.executable, "-m", "tests.support.circles.process", str(home)]
     with subprocess.Popen(

@@ -27,7 +27,7 @@ _SERVES: Final = " is running on port "
 
 
 @contextmanager
-def demonstration(folder: Path, *flags: str) -> Iterator["subprocess.Popen[str]"]:
+def demonstration(folder: Path, *flags: str) -> Iterator[subprocess.Popen[str]]:
     """Run the demonstration with its homes in a folder; end it with the block."""
     with subprocess.Popen(
         [*PROGRAM, "demo", *flags],

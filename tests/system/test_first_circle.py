@@ -64,7 +64,7 @@ def people(tmp_path: Path) -> Iterator[list[Daemon]]:
 
 
 @pytest.fixture
-def shell(people: list[Daemon], tmp_path: Path) -> "Shell":
+def shell(people: list[Daemon], tmp_path: Path) -> Shell:
     """Give a shell in that folder, which knows `fractality`."""
     bin_ = tmp_path / "bin"
     bin_.mkdir()

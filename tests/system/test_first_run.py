@@ -228,7 +228,7 @@ def test_in_a_terminal_enter_is_enough(tmp_path: Path) -> None:
         os.close(other_end)
         shown = b""
 
-        def read_until(pattern: bytes) -> "re.Match[bytes]":
+        def read_until(pattern: bytes) -> re.Match[bytes]:
             nonlocal shown
             while (seen := re.search(pattern, shown)) is None:
                 shown += screen.read(1024)

@@ -47,7 +47,7 @@ class Computer(Desktop):
             )
             assert said.returncode == 0, f"{line}: {said.stderr}"
 
-    def join(self, other: "Computer") -> None:
+    def join(self, other: Computer) -> None:
         code = other.api.request("POST", "/v1/pairing", {}).document["code"]
         port = json.loads((other.home / "run.json").read_bytes())["peer_port"]
         self.type(f"fractality join {code} --at 127.0.0.1:{port} --key-file")

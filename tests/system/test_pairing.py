@@ -36,7 +36,7 @@ def endpoint(daemon: Daemon) -> str:
     return f"127.0.0.1:{running['peer_port']}"
 
 
-def fractality(*arguments: str, home: Path) -> "subprocess.CompletedProcess[str]":
+def fractality(*arguments: str, home: Path) -> subprocess.CompletedProcess[str]:
     """Run the program as a stranger would, in a home folder of the stranger's own."""
     return subprocess.run(
         [PROGRAM, *arguments],

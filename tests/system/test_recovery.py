@@ -28,7 +28,7 @@ from tests.support.relay.running import relays
 from tests.support.replicas.replicas import scratch_folder
 
 
-def recover(home: Path, place: str, words: str) -> "subprocess.CompletedProcess[str]":
+def recover(home: Path, place: str, words: str) -> subprocess.CompletedProcess[str]:
     """Run the command that makes a home from the words and what is at a place."""
     return subprocess.run(
         (

@@ -61,7 +61,7 @@ class Shell:
             time.sleep(0.3)
         return ended[1]
 
-    def log_in(self, account: str = "ada") -> "Shell":
+    def log_in(self, account: str = "ada") -> Shell:
         """Start the manager of an account, as the docs advise; return its shell."""
         self(f"loginctl enable-linger {account}")
         shell = Shell(self.pid, account)

@@ -5,7 +5,7 @@ Specification: docs/protocol/circle-sync.md. A session never acts itself:
 """
 
 from collections.abc import Sequence
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -136,7 +136,7 @@ class SignalReceived(msgspec.Struct, frozen=True):
     content: bytes
 
 
-CircleNews: TypeAlias = Greeted | Progress | Stalled | SignalReceived
+type CircleNews = Greeted | Progress | Stalled | SignalReceived
 
 
 class Send(msgspec.Struct, frozen=True):
@@ -194,7 +194,7 @@ class End(msgspec.Struct, frozen=True):
     cause: CircleEnd
 
 
-CircleAction: TypeAlias = (
+type CircleAction = (
     Send | LoadNames | Load | Keep | FindLacking | Report | ResultsDiffer | End
 )
 

@@ -10,7 +10,7 @@ Specification: docs/protocol/circle-sync.md. Rules of this file:
 """
 
 from collections.abc import Mapping
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 from msgspec.structs import replace
@@ -35,7 +35,7 @@ NAMES_OF_ROUND: Final = 200
 MAX_WITHHELD: Final = 8
 _NEVER_MS: Final = -(10**9)
 
-Difference: TypeAlias = tuple[int, int]
+type Difference = tuple[int, int]
 """By how much two record sets differ in count and in sum of ids. Adding an item to both
 sets does not change it.
 """

@@ -5,7 +5,7 @@ for the frames of every session.
 """
 
 from enum import IntEnum
-from typing import Annotated, Final, TypeAlias
+from typing import Annotated, Final
 
 import msgspec
 
@@ -39,15 +39,13 @@ class CircleFarewell(IntEnum):
     FOREIGN_CIRCLE = 7
 
 
-_Key: TypeAlias = Annotated[
-    bytes, msgspec.Meta(min_length=KEY_BYTES, max_length=KEY_BYTES)
-]
-_Bound: TypeAlias = Annotated[bytes, msgspec.Meta(max_length=KEY_BYTES)]
-_Packed: TypeAlias = Annotated[bytes, msgspec.Meta(max_length=MAX_FRAME_BYTES)]
-_Count: TypeAlias = Annotated[int, msgspec.Meta(ge=0, le=MAX_COUNT)]
-_Number: TypeAlias = Annotated[int, msgspec.Meta(ge=0, le=2**32 - 1)]
-_Rule: TypeAlias = Annotated[str, msgspec.Meta(max_length=MAX_RULE_BYTES)]
-_Keys: TypeAlias = Annotated[
+type _Key = Annotated[bytes, msgspec.Meta(min_length=KEY_BYTES, max_length=KEY_BYTES)]
+type _Bound = Annotated[bytes, msgspec.Meta(max_length=KEY_BYTES)]
+type _Packed = Annotated[bytes, msgspec.Meta(max_length=MAX_FRAME_BYTES)]
+type _Count = Annotated[int, msgspec.Meta(ge=0, le=MAX_COUNT)]
+type _Number = Annotated[int, msgspec.Meta(ge=0, le=2**32 - 1)]
+type _Rule = Annotated[str, msgspec.Meta(max_length=MAX_RULE_BYTES)]
+type _Keys = Annotated[
     tuple[_Key, ...], msgspec.Meta(min_length=1, max_length=MAX_NAMES)
 ]
 
@@ -106,7 +104,7 @@ class Wanted(_Frame, frozen=True, tag=2):
     ids: _Packed
 
 
-NameRange: TypeAlias = Split | Listed | Wanted
+type NameRange = Split | Listed | Wanted
 
 
 class Hello(_Frame, frozen=True, tag=0):
@@ -179,7 +177,7 @@ class ForwardSignal(_Frame, frozen=True, tag=64):
     content: Annotated[bytes, msgspec.Meta(max_length=MAX_FORWARDED_BYTES)]
 
 
-CircleFrame: TypeAlias = (
+type CircleFrame = (
     Hello
     | StateChanged
     | Compare

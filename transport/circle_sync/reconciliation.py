@@ -11,7 +11,7 @@ Specification: docs/protocol/circle-sync.md. Rules of this file:
 
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -38,7 +38,7 @@ MAX_STEP_BYTES: Final = 60 * 1024
 _RANGE_BYTES: Final = 2 * KEY_BYTES + 32
 """The maximum size of a range, excluding its ids and fingerprints."""
 
-_Bounds: TypeAlias = tuple[bytes, bytes]
+type _Bounds = tuple[bytes, bytes]
 """Lower bound, included, and upper bound, excluded. An empty upper bound has no end."""
 
 

@@ -12,7 +12,7 @@ Specification: docs/protocol/circle-sync.md. Rules of this file:
 
 from collections.abc import Sequence
 from enum import Enum, auto
-from typing import Final, TypeAlias, assert_never
+from typing import Final, assert_never
 
 from crdt.circle_records.items import KIND_RULES, ItemKind, ItemName
 from crdt.errors import MalformedError
@@ -55,7 +55,7 @@ TICK_MS: Final = 1000
 REST_MS: Final = 60_000
 """The timer interval, instead of `TICK_MS`, while the session is idle."""
 
-ActionsOrEnd: TypeAlias = list[CircleAction] | CircleEnd
+type ActionsOrEnd = list[CircleAction] | CircleEnd
 
 
 class CirclePhase(Enum):

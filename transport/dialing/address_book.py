@@ -14,7 +14,7 @@ Rules of this file:
 
 from collections.abc import Iterable, Mapping, Sequence
 from enum import IntEnum
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -22,7 +22,7 @@ from crdt.errors import InvalidError
 from crdt.ids import DeviceId
 from transport.addresses import Address, Reach, dialling_order, parse_address
 
-StoredAddresses: TypeAlias = Mapping[DeviceId, Sequence[tuple[str, int]]]
+type StoredAddresses = Mapping[DeviceId, Sequence[tuple[str, int]]]
 """By device: (address, when it was last used or learnt, in ms since 1970)."""
 
 MAX_PER_DEVICE: Final = 8
@@ -66,7 +66,7 @@ class AddressBook(msgspec.Struct):
     """Whether there are changes that are not stored yet."""
 
     @classmethod
-    def from_stored(cls, stored: StoredAddresses) -> "AddressBook":
+    def from_stored(cls, stored: StoredAddresses) -> AddressBook:
         """Return the stored address book, without addresses that do not parse."""
         book = cls()
         for device, addresses in stored.items():

@@ -14,7 +14,7 @@ from collections.abc import Awaitable, Callable, Mapping, Sequence
 from contextlib import AsyncExitStack, suppress
 from enum import StrEnum
 from ipaddress import IPv6Address, ip_address
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -47,11 +47,9 @@ ANSWER_SECONDS: Final = 15
 STREAM_LIMIT_BYTES: Final = 1024 * 1024
 """The size of a stream's read buffer."""
 
-Handler: TypeAlias = Callable[[bytes, str], Awaitable[bytes | None]]
+type Handler = Callable[[bytes, str], Awaitable[bytes | None]]
 """Takes a body and the sender's address; returns the answer, None for an empty 404."""
-Stream: TypeAlias = Callable[
-    [asyncio.StreamReader, asyncio.StreamWriter], Awaitable[None]
-]
+type Stream = Callable[[asyncio.StreamReader, asyncio.StreamWriter], Awaitable[None]]
 """A handler that takes over a connection after an empty response. The connection is
 closed when it returns.
 """

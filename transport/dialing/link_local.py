@@ -6,13 +6,13 @@ Such an address does not tell in which network it is. So all are tried.
 import asyncio
 import socket
 from contextlib import suppress
-from typing import Final, TypeAlias
+from typing import Final
 
 from transport.addresses import Address
 from transport.waiting import first_answer
 
 _MAX_INTERFACES: Final = 32
-_Streams: TypeAlias = tuple[asyncio.StreamReader, asyncio.StreamWriter]
+type _Streams = tuple[asyncio.StreamReader, asyncio.StreamWriter]
 
 
 async def connect_link_local(address: Address, limit: int) -> _Streams:

@@ -14,7 +14,7 @@ time. Each method returns the actions to carry out. Rules of this file:
 """
 
 from collections.abc import Callable, Container, Iterator, Sequence
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -82,7 +82,7 @@ class HangUp(msgspec.Struct, frozen=True):
     peer: DeviceId
 
 
-DialAction: TypeAlias = Dial | AbandonDial | HangUp
+type DialAction = Dial | AbandonDial | HangUp
 
 
 class DialPolicy:

@@ -5,7 +5,7 @@ network, the text says what to check, not what is wrong.
 """
 
 from collections.abc import Mapping
-from typing import Final, TypeAlias, assert_never
+from typing import Final, assert_never
 
 import msgspec
 
@@ -167,7 +167,7 @@ class DialRefused(msgspec.Struct, frozen=True):
     ago_ms: int
 
 
-Reason: TypeAlias = (
+type Reason = (
     Linked
     | SuspectLink
     | Dialling

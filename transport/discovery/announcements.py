@@ -6,7 +6,7 @@ announcements, so they are decoded within strict limits.
 
 import re
 from collections.abc import Mapping
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -55,7 +55,7 @@ class PairingOffer(msgspec.Struct, frozen=True):
     addresses: tuple[Address, ...]
 
 
-Announcement: TypeAlias = AnnouncedDevice | PairingOffer
+type Announcement = AnnouncedDevice | PairingOffer
 
 
 def label_of(random_or_token: bytes) -> str:

@@ -22,7 +22,7 @@ from collections.abc import (
 from contextlib import AsyncExitStack, asynccontextmanager, contextmanager
 from importlib import import_module
 from itertools import product
-from typing import TYPE_CHECKING, Final, TypeAlias
+from typing import TYPE_CHECKING, Final
 
 import msgspec
 
@@ -76,7 +76,7 @@ class DiscoveryUnavailable(msgspec.Struct, frozen=True):
     cause: MulticastCause | None
 
 
-DiscoveryEvent: TypeAlias = PeerFound | PeerLost | DiscoveryUnavailable
+type DiscoveryEvent = PeerFound | PeerLost | DiscoveryUnavailable
 
 
 class NearbyMembers:
@@ -227,7 +227,7 @@ class Discovery(RunningPart):
             self._nearby.clear()
             self._news.set()
 
-    async def _serve(self, networks: Sequence["Multicast"]) -> None:
+    async def _serve(self, networks: Sequence[Multicast]) -> None:
         """Announce and listen until `reopen` is called."""
         async with asyncio.TaskGroup() as tasks:
             work = (self._announce(networks), *map(self._listen, networks))
@@ -236,7 +236,7 @@ class Discovery(RunningPart):
             for each in loops:
                 each.cancel()
 
-    async def _announce(self, networks: Sequence["Multicast"]) -> None:
+    async def _announce(self, networks: Sequence[Multicast]) -> None:
         """Keep our announcements and the expected tokens up to date."""
         announced: set[str] = set()
         while True:
@@ -254,7 +254,7 @@ class Discovery(RunningPart):
             await wait_at_most(self._refreshing, CHECK_HOUR_SECONDS)
             self._refreshing.clear()
 
-    async def _listen(self, multicast: "Multicast") -> None:
+    async def _listen(self, multicast: Multicast) -> None:
         network = multicast.network
         while True:
             for label, raw in (await multicast.next_changes()).items():
@@ -280,7 +280,7 @@ async def pairing_offers(
     waiting: asyncio.Queue[tuple[Address, ...]] = asyncio.Queue(MAX_STRANGERS)
     seen: set[tuple[Address, ...]] = set()
 
-    async def listen(multicast: "Multicast") -> None:
+    async def listen(multicast: Multicast) -> None:
         while True:
             for raw in (await multicast.next_changes()).values():
                 addresses = _offer_addresses(raw, nameplate, multicast.network)
@@ -295,7 +295,7 @@ async def pairing_offers(
 
 
 @asynccontextmanager
-async def _opened(local: Sequence[LocalNetwork]) -> AsyncIterator[list["Multicast"]]:
+async def _opened(local: Sequence[LocalNetwork]) -> AsyncIterator[list[Multicast]]:
     """Open all networks that can multicast; raises `MulticastError` if none can."""
     await asyncio.to_thread(
         import_module, "transport.discovery.multicast"

@@ -14,7 +14,7 @@ Specification: docs/protocol/files.md.
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator
 from itertools import islice
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -83,8 +83,8 @@ class Store(msgspec.Struct, frozen=True):
     piece: PieceGiven
 
 
-FetchAction: TypeAlias = Prepare | Suspend | Ask | Store
-_Place: TypeAlias = tuple[FileHash, int]
+type FetchAction = Prepare | Suspend | Ask | Store
+type _Place = tuple[FileHash, int]
 
 
 class _File(msgspec.Struct):

@@ -4,7 +4,7 @@ Specification: docs/protocol/files.md. They travel inside two frames of the sess
 between devices: `FileNews` and `FilePiece` of `space_sync.frames`.
 """
 
-from typing import Annotated, Final, NewType, TypeAlias
+from typing import Annotated, Final, NewType
 
 import msgspec
 
@@ -24,11 +24,11 @@ MAX_FRAME_BYTES: Final = PIECE_BYTES + MAX_PROOF_BYTES + 1024
 
 FileHash = NewType("FileHash", bytes)
 """The SHA-256 of a file's content. The same file has the same one everywhere."""
-_File: TypeAlias = Annotated[
+type _File = Annotated[
     FileHash, msgspec.Meta(min_length=HASH_BYTES, max_length=HASH_BYTES)
 ]
-_Files: TypeAlias = Annotated[tuple[_File, ...], msgspec.Meta(max_length=MAX_TOLD)]
-_Index: TypeAlias = Annotated[int, msgspec.Meta(ge=0, lt=MAX_PIECES)]
+type _Files = Annotated[tuple[_File, ...], msgspec.Meta(max_length=MAX_TOLD)]
+type _Index = Annotated[int, msgspec.Meta(ge=0, lt=MAX_PIECES)]
 
 
 class _Frame(msgspec.Struct, frozen=True, array_like=True):
@@ -91,7 +91,7 @@ class HashesGiven(_Frame, frozen=True, tag=6):
     hashes: Annotated[tuple[Bytes32, ...], msgspec.Meta(max_length=MAX_TOLD)]
 
 
-FileFrame: TypeAlias = (
+type FileFrame = (
     FilesHeld
     | FilesDropped
     | PiecesWanted

@@ -5,7 +5,7 @@ envelopes and parts of checkpoints prove themselves.
 """
 
 from collections.abc import Sequence
-from typing import Annotated, Final, TypeAlias
+from typing import Annotated, Final
 
 import msgspec
 
@@ -26,11 +26,11 @@ MAX_HOLDERS: Final = 1024
 MAX_FILES: Final = 16_384
 MAX_STATEMENT_FILES: Final = 8
 
-Sequence63: TypeAlias = Annotated[int, msgspec.Meta(ge=1, le=MAX_SEQUENCE)]
-HeldVector: TypeAlias = Annotated[
+type Sequence63 = Annotated[int, msgspec.Meta(ge=1, le=MAX_SEQUENCE)]
+type HeldVector = Annotated[
     dict[Bytes16, Sequence63], msgspec.Meta(max_length=MAX_HOLDERS)
 ]
-_Size: TypeAlias = Annotated[int, msgspec.Meta(ge=0, le=2**40)]
+type _Size = Annotated[int, msgspec.Meta(ge=0, le=2**40)]
 
 
 class StoredFile(msgspec.Struct, frozen=True, array_like=True):

@@ -9,7 +9,7 @@ Specification: docs/protocol/link.md. Rules of this file:
 
 from collections.abc import Iterator
 from enum import IntEnum
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -78,7 +78,7 @@ class Bind(msgspec.Struct, frozen=True):
     signature: bytes
 
 
-LinkMessage: TypeAlias = Chunk | AbandonFrame | Credit | Ping | Pong | Bind
+type LinkMessage = Chunk | AbandonFrame | Credit | Ping | Pong | Bind
 
 
 def encode_message(message: LinkMessage) -> bytes:

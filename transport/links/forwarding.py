@@ -15,7 +15,7 @@ Rules of this file:
 
 from collections import OrderedDict, deque
 from collections.abc import Collection
-from typing import Annotated, Final, TypeAlias
+from typing import Annotated, Final
 
 import msgspec
 from msgspec.structs import replace
@@ -31,7 +31,7 @@ REMEMBERED_MS: Final = 20_000
 FORWARDS_PER_MINUTE: Final = 60
 ID_BYTES: Final = 16
 
-_Payload: TypeAlias = Annotated[
+type _Payload = Annotated[
     bytes, msgspec.Meta(min_length=1, max_length=MAX_PAYLOAD_BYTES)
 ]
 
@@ -58,7 +58,7 @@ class ForwardedAnswer(
     payload: _Payload
 
 
-ForwardedSignal: TypeAlias = ForwardedOffer | ForwardedAnswer
+type ForwardedSignal = ForwardedOffer | ForwardedAnswer
 
 
 class SendToPeer(msgspec.Struct, frozen=True):
@@ -82,7 +82,7 @@ class DeliverAnswer(msgspec.Struct, frozen=True):
     payload: bytes
 
 
-ForwardAction: TypeAlias = SendToPeer | AnswerHere | DeliverAnswer
+type ForwardAction = SendToPeer | AnswerHere | DeliverAnswer
 
 
 class _ReturnPath(msgspec.Struct, frozen=True):

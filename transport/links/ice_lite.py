@@ -15,7 +15,7 @@ import struct
 from collections.abc import Awaitable, Callable, Mapping
 from contextlib import AsyncExitStack, suppress
 from datetime import UTC, datetime
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
 
 from aioice import stun
 from cryptography import x509
@@ -40,8 +40,8 @@ MAX_WAITING: Final = 1024
 CONNECT_SECONDS: Final = 10.0
 _FINGERPRINT: Final = re.compile("[0-9A-F]{64}")
 _LAST_STUN_BYTE: Final = 3
-_Source: TypeAlias = tuple[Any, ...]
-Visitor: TypeAlias = Callable[["DataChannel"], Awaitable[None]]
+type _Source = tuple[Any, ...]
+type Visitor = Callable[["DataChannel"], Awaitable[None]]
 """A handler for a data channel, which is closed when the handler returns."""
 
 
@@ -132,7 +132,7 @@ class _Call(Ice):
 class _Socket(asyncio.DatagramProtocol):
     transport: Any
 
-    def __init__(self, take: Callable[["_Socket", bytes, _Source], None]) -> None:
+    def __init__(self, take: Callable[[_Socket, bytes, _Source], None]) -> None:
         self._take = take
 
     def connection_made(self, transport: asyncio.BaseTransport) -> None:

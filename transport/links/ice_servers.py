@@ -7,7 +7,7 @@ devices that cannot connect directly; it cannot decrypt them.
 import base64
 import hmac
 from contextlib import suppress
-from typing import Annotated, Final, Literal, TypeAlias
+from typing import Annotated, Final, Literal
 from urllib.parse import unquote, urlsplit
 
 import msgspec
@@ -21,8 +21,8 @@ CREDENTIAL_SECONDS: Final = 24 * 3600
 DEFAULT_PORT: Final = 3478
 _TLS_PORT: Final = 5349
 
-_Host: TypeAlias = Annotated[str, msgspec.Meta(min_length=1, max_length=253)]
-_Port: TypeAlias = Annotated[int, msgspec.Meta(ge=1, le=65535)]
+type _Host = Annotated[str, msgspec.Meta(min_length=1, max_length=253)]
+type _Port = Annotated[int, msgspec.Meta(ge=1, le=65535)]
 
 
 class StunServer(msgspec.Struct, frozen=True, forbid_unknown_fields=True):

@@ -10,7 +10,7 @@ Specification: docs/protocol/signalling.md. Rules of this file:
 
 import hashlib
 from enum import IntEnum
-from typing import Annotated, Final, Literal, Protocol, TypeAlias
+from typing import Annotated, Final, Literal, Protocol
 
 import msgspec
 
@@ -27,7 +27,7 @@ SESSION_BYTES: Final = 16
 _OFFER_INFO: Final = b"fractality/1 offer to\0"
 _ANSWER_INFO: Final = b"fractality/1 answer to\0"
 
-_TimeMs: TypeAlias = Annotated[int, msgspec.Meta(ge=0, le=2**53)]
+type _TimeMs = Annotated[int, msgspec.Meta(ge=0, le=2**53)]
 
 
 class _OfferBody(

@@ -19,7 +19,7 @@ from contextlib import suppress
 from enum import StrEnum
 from threading import Lock
 from types import TracebackType
-from typing import TYPE_CHECKING, Final, Self, TypeAlias
+from typing import TYPE_CHECKING, Final, Self
 from weakref import WeakSet
 
 import msgspec
@@ -68,9 +68,9 @@ CROSSING_SECONDS: Final = 2
 MAX_ANSWERING: Final = 16
 MAX_WAITING_LINKS: Final = 64
 
-SendOffer: TypeAlias = Callable[[bytes], Awaitable[bytes | None]]
+type SendOffer = Callable[[bytes], Awaitable[bytes | None]]
 """Sends a sealed offer to the peer; returns its sealed answer, None without one."""
-DialStream: TypeAlias = Callable[[], Awaitable[Link | None]]
+type DialStream = Callable[[], Awaitable[Link | None]]
 """Makes a link to the peer without WebRTC; returns None if it cannot."""
 
 
@@ -177,7 +177,7 @@ class Switchboard:
             # Hide the body's error from the task group, which would wrap it.
             await self._tasks.__aexit__(None, None, None)
 
-    def prepare(self) -> "asyncio.Future[_WebRtc]":
+    def prepare(self) -> asyncio.Future[_WebRtc]:
         """Import the WebRTC libraries in a thread, so that no offer waits for that."""
         has_failed = (
             self._webrtc is not None
@@ -371,7 +371,7 @@ class Switchboard:
         return True
 
     async def _complete(
-        self, connection: "RtcConnection", offer: Offer, answer_hash: bytes
+        self, connection: RtcConnection, offer: Offer, answer_hash: bytes
     ) -> None:
         """Make the link of an offer that we have answered, or release everything."""
         peer = offer.sender.device
@@ -394,7 +394,7 @@ class Switchboard:
             if self._answering.get(peer) is connection:
                 del self._answering[peer]
 
-    async def _gather(self, *, is_offerer: bool) -> "RtcConnection":
+    async def _gather(self, *, is_offerer: bool) -> RtcConnection:
         """Return a connection that knows its own addresses.
 
         With a TURN server, this tries its transports in turn until one works. That one
@@ -445,7 +445,7 @@ class Switchboard:
 
     async def _bind(
         self,
-        connection: "RtcConnection",
+        connection: RtcConnection,
         peer: SignallingMember,
         transcript: LinkTranscript,
         role: BindRole,
@@ -469,7 +469,7 @@ class Switchboard:
 
 
 async def _either(
-    connection: "RtcConnection",
+    connection: RtcConnection,
     connecting: Coroutine[None, None, Link],
     stream: DialStream,
 ) -> Link:
@@ -494,8 +494,8 @@ async def _either(
 class _WebRtc(msgspec.Struct, frozen=True):
     """The lazily imported parts that make connections."""
 
-    connection: "type[RtcConnection]"
-    certificate: "Certificate"
+    connection: type[RtcConnection]
+    certificate: Certificate
     """All connections of a switchboard use the same one."""
 
 

@@ -89,7 +89,9 @@ class RtcConnection:
         turn_transport: str | None = None,
         ice: Ice | None = None,
     ) -> None:
-        ice = ice or Ice(is_offerer, **_server_arguments(servers, turn_transport))
+        ice = ice or Ice(
+            ice_controlling=is_offerer, **_server_arguments(servers, turn_transport)
+        )
         self._tasks = tasks
         self._gatherer = Gatherer(ice)
         self._ice = RTCIceTransport(self._gatherer)

@@ -11,7 +11,7 @@ import os
 from collections.abc import AsyncIterator, Awaitable, Callable, Collection, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager, suppress
 from importlib import import_module
-from typing import TYPE_CHECKING, Final, Protocol, TypeVar
+from typing import TYPE_CHECKING, Final, Protocol
 
 import msgspec
 
@@ -44,7 +44,6 @@ _SLOW_IMPORTS: Final = (
     "transport.relay.tunnel",
     "transport.relay.websocket",
 )
-_Result = TypeVar("_Result")
 
 
 class NtfyFailure(MessageEnum):
@@ -79,10 +78,10 @@ class NtfySubscriber(Protocol):
     def name(self) -> str:
         """The name of the topic."""
 
-    def opened(self, client: "NtfyClient", /) -> None:
+    def opened(self, client: NtfyClient, /) -> None:
         """Called when a server begins to deliver the topic, also after a break."""
 
-    def receive(self, client: "NtfyClient", text: str, /) -> None:
+    def receive(self, client: NtfyClient, text: str, /) -> None:
         """Handle a text that anybody may have published."""
 
 
@@ -158,7 +157,7 @@ class NtfyClient:
     async def publish(self, topic: str, texts: Sequence[bytes]) -> bool:
         """Send the parts of a message; return whether the server took them all."""
 
-        async def post(text: bytes, session: "ClientSession") -> None:
+        async def post(text: bytes, session: ClientSession) -> None:
             async with session.post(
                 f"{self.server.url}/{topic}",
                 data=text,
@@ -214,11 +213,11 @@ class NtfyClient:
         return True
 
     async def _read(
-        self, wanted: Collection[NtfySubscriber], is_open: "asyncio.Future[bool]"
+        self, wanted: Collection[NtfySubscriber], is_open: asyncio.Future[bool]
     ) -> None:
         topics = ",".join(sorted({each.name for each in wanted}))
 
-        async def connect(session: "ClientSession") -> "ClientWebSocketResponse":
+        async def connect(session: ClientSession) -> ClientWebSocketResponse:
             socket = await session.ws_connect(
                 f"{self.server.url}/{topics}/ws",
                 ssl=self._context or True,
@@ -268,9 +267,9 @@ class NtfyClient:
             await self._save_quota()
 
     @asynccontextmanager
-    async def _requested(
-        self, request: Callable[["ClientSession"], Awaitable[_Result]]
-    ) -> AsyncIterator[_Result]:
+    async def _requested[Result](
+        self, request: Callable[[ClientSession], Awaitable[Result]]
+    ) -> AsyncIterator[Result]:
         """Yield the result of a request while its session is open.
 
         The system's proxy is tried first. Raises `_RequestError`.
@@ -283,7 +282,7 @@ class NtfyClient:
         host, token = self.server.host, self.server.token
         headers = {"Authorization": f"Bearer {token}"} if token else {}
 
-        async def by(tunnel: TunnelConnector | None) -> _Result:
+        async def by(tunnel: TunnelConnector | None) -> Result:
             session = ClientSession(
                 connector=tunnel, headers=headers, timeout=ClientTimeout(total=None)
             )

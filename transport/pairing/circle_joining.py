@@ -11,7 +11,7 @@ Specification: docs/protocol/circle-joining.md. Rules of this file:
 from collections import OrderedDict
 from collections.abc import Callable, Mapping
 from enum import Enum
-from typing import Final, TypeAlias, assert_never
+from typing import Final, assert_never
 
 import msgspec
 
@@ -181,7 +181,7 @@ class CircleJoinFailed(msgspec.Struct, frozen=True):
     cause: CircleJoinFault
 
 
-CircleJoinerAction: TypeAlias = AskCircle | ProvisioningReceived | CircleJoinFailed
+type CircleJoinerAction = AskCircle | ProvisioningReceived | CircleJoinFailed
 
 
 class CircleJoiner:

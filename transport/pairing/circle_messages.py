@@ -11,7 +11,7 @@ tests/vectors/circle_joining.json. Rules of this file:
 
 import hashlib
 from enum import StrEnum
-from typing import Annotated, Final, TypeAlias
+from typing import Annotated, Final
 
 import msgspec
 
@@ -40,9 +40,7 @@ MAX_CARDS: Final = 2_048
 _REQUEST_INFO: Final = b"fractality/1 circle join\0"
 _ANSWER_INFO: Final = b"fractality/1 circle join answer\0"
 
-_Card: TypeAlias = Annotated[
-    bytes, msgspec.Meta(min_length=1, max_length=MAX_CARD_BYTES)
-]
+type _Card = Annotated[bytes, msgspec.Meta(min_length=1, max_length=MAX_CARD_BYTES)]
 
 
 class CircleJoinFault(StrEnum):
@@ -104,7 +102,7 @@ class CircleJoinRefused(
     cause: CircleJoinFault
 
 
-CircleJoinAnswer: TypeAlias = CircleProvisioningPiece | CircleJoinRefused
+type CircleJoinAnswer = CircleProvisioningPiece | CircleJoinRefused
 
 
 class CircleProvisioning(

@@ -8,7 +8,7 @@ import re
 import unicodedata
 from contextlib import suppress
 from itertools import accumulate, islice
-from typing import Annotated, Final, Literal, TypeAlias
+from typing import Annotated, Final, Literal
 
 import msgspec
 
@@ -37,8 +37,8 @@ _RELEASED: Final = re.compile(
     r"fractality:pair\?[\w=&:%./\[\]-]*[\w/]|(?<![\w-])\d{1,2}-[a-z]+-[a-z]+(?![\w-])",
     re.ASCII | re.IGNORECASE,
 )
-_Text: TypeAlias = Annotated[str, msgspec.Meta(max_length=255)]
-_Texts: TypeAlias = Annotated[tuple[_Text, ...], msgspec.Meta(max_length=8)]
+type _Text = Annotated[str, msgspec.Meta(max_length=255)]
+type _Texts = Annotated[tuple[_Text, ...], msgspec.Meta(max_length=8)]
 
 
 class PastedInvitation(Confidential, frozen=True, array_like=True, kw_only=True):

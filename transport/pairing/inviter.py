@@ -13,7 +13,7 @@ Specification: docs/protocol/pairing.md. Rules of this file:
 
 from collections.abc import Mapping, Sequence
 from enum import Enum, auto
-from typing import Final, TypeAlias, assert_never
+from typing import Final, assert_never
 
 import msgspec
 
@@ -108,7 +108,7 @@ class RemoveNewcomer(msgspec.Struct, frozen=True):
     message: bytes | None
 
 
-InviterAction: TypeAlias = Reply | Admit | RemoveNewcomer
+type InviterAction = Reply | Admit | RemoveNewcomer
 
 
 class _Attempt(msgspec.Struct):

@@ -11,7 +11,7 @@ Specification: docs/protocol/pairing.md. Rules of this file:
 
 from collections.abc import Mapping
 from enum import Enum, auto
-from typing import Final, TypeAlias, assert_never
+from typing import Final, assert_never
 
 import msgspec
 
@@ -96,9 +96,7 @@ class JoinFailed(msgspec.Struct, frozen=True):
     message: bytes | None = None
 
 
-JoinerAction: TypeAlias = (
-    AskInviter | Consent | CheckProvisioning | JoinedSpace | JoinFailed
-)
+type JoinerAction = AskInviter | Consent | CheckProvisioning | JoinedSpace | JoinFailed
 
 
 class Joiner:

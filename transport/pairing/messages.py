@@ -5,7 +5,7 @@ Every message is the protocol number in one byte, followed by a MessagePack arra
 """
 
 from enum import StrEnum
-from typing import Annotated, Final, Literal, TypeAlias, TypeVar
+from typing import Annotated, Final, Literal
 
 import msgspec
 
@@ -32,19 +32,19 @@ MAX_ADDRESSES: Final = 32
 MAX_ADDRESS_CHARACTERS: Final = 300
 _MAX_RECORD_BYTES: Final = 256 * 1024
 
-_Attempt: TypeAlias = Annotated[
+type _Attempt = Annotated[
     bytes, msgspec.Meta(min_length=ATTEMPT_BYTES, max_length=ATTEMPT_BYTES)
 ]
-_Agreement: TypeAlias = Annotated[
+type _Agreement = Annotated[
     bytes, msgspec.Meta(min_length=AGREEMENT_BYTES, max_length=AGREEMENT_BYTES)
 ]
-_Confirmation: TypeAlias = Annotated[
+type _Confirmation = Annotated[
     bytes, msgspec.Meta(min_length=CONFIRMATION_BYTES, max_length=CONFIRMATION_BYTES)
 ]
-_Piece: TypeAlias = Annotated[bytes, msgspec.Meta(max_length=PIECE_BYTES)]
-_Number: TypeAlias = Annotated[int, msgspec.Meta(ge=1, lt=MAX_PIECES)]
-_Name: TypeAlias = Annotated[str, msgspec.Meta(min_length=1, max_length=MAX_NAME_BYTES)]
-OfferedRole: TypeAlias = Literal["", "admin", "writer", "reader"]
+type _Piece = Annotated[bytes, msgspec.Meta(max_length=PIECE_BYTES)]
+type _Number = Annotated[int, msgspec.Meta(ge=1, lt=MAX_PIECES)]
+type _Name = Annotated[str, msgspec.Meta(min_length=1, max_length=MAX_NAME_BYTES)]
+type OfferedRole = Literal["", "admin", "writer", "reader"]
 """The joiner's role in a shared space; empty for the inviter's own device."""
 
 
@@ -141,13 +141,13 @@ class ProvisioningPiece(_Message, frozen=True, tag=11):
     piece: _Piece
 
 
-JoinerMessage: TypeAlias = PairingHello | Confirm | Introduce | Fetch | Finish | Refuse
+type JoinerMessage = PairingHello | Confirm | Introduce | Fetch | Finish | Refuse
 """The messages that a joiner sends."""
-InviterMessage: TypeAlias = (
+type InviterMessage = (
     Welcome | Propose | GrantProvisioning | ProvisioningPiece | PairingFarewell | Refuse
 )
 """The messages that an inviter answers with."""
-AnyMessage: TypeAlias = JoinerMessage | InviterMessage
+type AnyMessage = JoinerMessage | InviterMessage
 
 
 class Proposal(msgspec.Struct, frozen=True, array_like=True):
@@ -197,9 +197,6 @@ class Receipt(msgspec.Struct, frozen=True, array_like=True):
     is_kept: bool
 
 
-_Content = TypeVar("_Content", Proposal, Newcomer, DeviceProvisioning, Receipt)
-
-
 def encode(message: AnyMessage) -> bytes:
     return encode_message(message)
 
@@ -240,7 +237,9 @@ def encode_content(
     return msgspec.msgpack.encode(content)
 
 
-def decode_content(plain: bytes, kind: type[_Content]) -> _Content:
+def decode_content[Content: (Proposal, Newcomer, DeviceProvisioning, Receipt)](
+    plain: bytes, kind: type[Content]
+) -> Content:
     """Return the content that was sealed, or raise `MalformedError`."""
     content = read_msgpack(msgspec.msgpack.Decoder(kind), plain, _DROPPED)
     for field in ("name", "person_name", "device_name"):
@@ -252,12 +251,9 @@ def decode_content(plain: bytes, kind: type[_Content]) -> _Content:
     return content
 
 
-_Decoded = TypeVar("_Decoded")
-
-
-def _decode(
-    encoded: bytes, decoder: msgspec.msgpack.Decoder[_Decoded], limit: int
-) -> _Decoded:
+def _decode[Decoded](
+    encoded: bytes, decoder: msgspec.msgpack.Decoder[Decoded], limit: int
+) -> Decoded:
     if not encoded or len(encoded) > limit:
         raise MalformedError(_DROPPED)
     return decode_message(decoder, encoded, _DROPPED)

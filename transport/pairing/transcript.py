@@ -7,12 +7,12 @@ derive different keys.
 
 import hashlib
 import hmac
-from typing import Final, Literal, TypeAlias
+from typing import Final, Literal
 
 from crdt.errors import ForgedError
 from crdt.keys.crypto import derive, open_once, seal_once
 
-Side: TypeAlias = Literal["joiner", "inviter"]
+type Side = Literal["joiner", "inviter"]
 _BEGINNING: Final = hashlib.sha256(b"fractality/1 pairing\0").digest()
 
 

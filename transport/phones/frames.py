@@ -4,7 +4,7 @@ Specification: docs/protocol/phone.md.
 """
 
 from enum import IntEnum
-from typing import Annotated, Final, Literal, TypeVar
+from typing import Annotated, Final, Literal
 
 import msgspec
 
@@ -19,7 +19,6 @@ WINDOW_PARTS: Final = 16
 """Parts of a request that may be in flight before the daemon consumes them."""
 _HEAD_BYTES: Final = 5
 _COMPLAINT: Final = "A message of a phone does not follow its format or its limits."
-_Content = TypeVar("_Content")
 
 
 class FrameKind(IntEnum):
@@ -82,7 +81,7 @@ def read_phone_frame(frame: bytes) -> tuple[int, int, bytes]:
     return frame[0], int.from_bytes(frame[1:_HEAD_BYTES]), frame[_HEAD_BYTES:]
 
 
-def read_content(content: bytes, kind: type[_Content]) -> _Content:
+def read_content[Content](content: bytes, kind: type[Content]) -> Content:
     """Return the JSON in a frame, or raise `MalformedError`."""
     try:
         return msgspec.json.decode(content, type=kind)

@@ -12,7 +12,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager, suppress
 from functools import partial
 from importlib import import_module
-from typing import TYPE_CHECKING, Final, TypeAlias, TypeVar
+from typing import TYPE_CHECKING, Final
 
 from msgspec.structs import replace
 
@@ -36,8 +36,7 @@ _NEWS: Final = ("224.0.0.1", 5350)
 """The multicast address at which a router announces a restart or a new address."""
 _WAITS_SECONDS: Final = (0.25, 0.5, 1.0)
 _MAX_DATAGRAM_BYTES: Final = 1100
-_Answer = TypeVar("_Answer")
-_Way: TypeAlias = Callable[[PortRequest], Awaitable[MappedPort]]
+type _Way = Callable[[PortRequest], Awaitable[MappedPort]]
 
 
 class PortMapper:
@@ -53,7 +52,7 @@ class PortMapper:
         """The protocol by which the current mapping was made."""
         self._gateway: UpnpGateway | None = None
 
-    def for_udp(self) -> "PortMapper":
+    def for_udp(self) -> PortMapper:
         """Return a mapper of the UDP port with the same number."""
         asked = self._asked
         other = PortMapper(self.router, asked.port, asked.outer_port, asked.nonce)
@@ -109,9 +108,9 @@ class PortMapper:
             self._gateway = UpnpGateway(self.router)
         return await self._gateway.ask(asked)
 
-    async def _ask(
-        self, request: bytes, read: Callable[[bytes], _Answer | None]
-    ) -> _Answer:
+    async def _ask[Answer](
+        self, request: bytes, read: Callable[[bytes], Answer | None]
+    ) -> Answer:
         """Send a datagram until `read` finds its answer. Raises `MappingError`."""
         loop = asyncio.get_running_loop()
         with suppress(OSError), socket.socket(type=socket.SOCK_DGRAM) as line:

@@ -5,7 +5,7 @@ and gets one answer. Only `BoxChanged` and `PhoneCalled` come without being aske
 """
 
 from enum import IntEnum
-from typing import Annotated, Final, TypeAlias
+from typing import Annotated, Final
 
 import msgspec
 
@@ -33,7 +33,7 @@ MAX_ITEMS_BYTES: Final = 256 * 1024
 """The total size of the items in one frame. A single item is always allowed."""
 _COMPLAINT: Final = "A frame about a box does not follow its format or its limits."
 
-_Names: TypeAlias = Annotated[
+type _Names = Annotated[
     tuple[Bytes16, ...], msgspec.Meta(min_length=1, max_length=MAX_NAMES)
 ]
 
@@ -119,8 +119,8 @@ class PhoneCalled(msgspec.Struct, frozen=True, array_like=True, tag=5):
     """The token of the relayed stream."""
 
 
-BoxRequest: TypeAlias = ListItems | FetchItems | StoreItems | RemoveItems | ReserveRoom
-BoxAnswer: TypeAlias = (
+type BoxRequest = ListItems | FetchItems | StoreItems | RemoveItems | ReserveRoom
+type BoxAnswer = (
     ItemsListed | ItemsFetched | ItemsDone | ItemsRefused | BoxChanged | PhoneCalled
 )
 

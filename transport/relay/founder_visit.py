@@ -4,7 +4,7 @@ Specification: docs/protocol/guests.md. Each function raises `RelayError`.
 """
 
 from collections.abc import AsyncIterator, Sequence
-from typing import TYPE_CHECKING, Final, TypeVar
+from typing import TYPE_CHECKING, Final
 
 from crdt.keys.crypto import Domain, SigningKey
 from transport.dialing.reasons import RelayFailure
@@ -29,13 +29,12 @@ from transport.relay.sharing_messages import SharingDone
 if TYPE_CHECKING:  # it loads OpenSSL
     from transport.relay.sharing import OpenRelay
 
-Answer = TypeVar("Answer")
 
 _MAX_PAGES: Final = MAX_GUEST_VOTES // VOTES_OF_A_PAGE + 1
 """The most pages of guest votes to fetch, so that no relay can exhaust memory."""
 
 
-async def prove_founder(relay: "OpenRelay", circle: bytes, founder: SigningKey) -> None:
+async def prove_founder(relay: OpenRelay, circle: bytes, founder: SigningKey) -> None:
     """Authenticate as a circle's founder. Otherwise only a public report can be
     fetched.
     """
@@ -44,7 +43,7 @@ async def prove_founder(relay: "OpenRelay", circle: bytes, founder: SigningKey) 
     await _ask(relay, ProveFounder(founder.public_key, signature), SharingDone)
 
 
-async def fetch_report(relay: "OpenRelay") -> bytes:
+async def fetch_report(relay: OpenRelay) -> bytes:
     """Fetch the JSON report on members' and guests' votes."""
     first = await _ask(relay, AskGuestReport(), GuestReportHeld)
     rest = [
@@ -55,13 +54,13 @@ async def fetch_report(relay: "OpenRelay") -> bytes:
 
 
 async def fetch_proposals(
-    relay: "OpenRelay", dropped: Sequence[bytes] = ()
+    relay: OpenRelay, dropped: Sequence[bytes] = ()
 ) -> Sequence[str]:
     """Delete the proposals with the ids `dropped`; return the pending proposals."""
     return (await _ask(relay, AskProposals(tuple(dropped)), ProposalsHeld)).texts
 
 
-async def fetch_votes(relay: "OpenRelay") -> AsyncIterator[Sequence[SentGuestVote]]:
+async def fetch_votes(relay: OpenRelay) -> AsyncIterator[Sequence[SentGuestVote]]:
     """Yield the guests' current votes in pages. Their signatures are not checked."""
     request = AskGuestVotes()
     for _ in range(_MAX_PAGES):
@@ -73,8 +72,8 @@ async def fetch_votes(relay: "OpenRelay") -> AsyncIterator[Sequence[SentGuestVot
     raise RelayError(RelayFailure.MALFORMED)
 
 
-async def _ask(
-    relay: "OpenRelay", request: FounderRequest, kind: type[Answer]
+async def _ask[Answer](
+    relay: OpenRelay, request: FounderRequest, kind: type[Answer]
 ) -> Answer:
     answer = await relay.ask(request)
     if not isinstance(answer, kind):

@@ -8,7 +8,7 @@ Specification: docs/protocol/relay-link.md.
 """
 
 from enum import IntEnum
-from typing import Annotated, Final, TypeAlias
+from typing import Annotated, Final
 
 import msgspec
 
@@ -28,7 +28,7 @@ MAX_PAGE_BYTES: Final = 4 * MAX_STATEMENT_BYTES
 MAX_PAGE_STATEMENTS: Final = 1024
 MAX_ANSWER_BYTES: Final = MAX_PAGE_BYTES + 16 * 1024
 """The size limit of a relay's answer: a full `StatementPage` with its framing."""
-_Nameplate: TypeAlias = Annotated[int, msgspec.Meta(ge=1, le=99)]
+type _Nameplate = Annotated[int, msgspec.Meta(ge=1, le=99)]
 
 
 class RefusalCause(IntEnum):
@@ -202,8 +202,8 @@ class VisitRefused(msgspec.Struct, frozen=True, array_like=True, tag=4):
     cause: RefusalCause
 
 
-MeetingWish: TypeAlias = MeetDevices | MeetMembers | OfferPairing | SeekPairing
-Visit: TypeAlias = (
+type MeetingWish = MeetDevices | MeetMembers | OfferPairing | SeekPairing
+type Visit = (
     EnterSpace
     | ReturnToSpace
     | JoinSpace
@@ -212,7 +212,7 @@ Visit: TypeAlias = (
     | EnterAttachments
     | MeetingWish
 )
-VisitAnswer: TypeAlias = (
+type VisitAnswer = (
     SpaceEntered
     | RelayConsent
     | StatementPage

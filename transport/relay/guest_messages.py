@@ -3,7 +3,7 @@
 Specification: docs/protocol/guests.md. They belong to the connection of an open circle.
 """
 
-from typing import Annotated, Final, TypeAlias
+from typing import Annotated, Final
 
 import msgspec
 
@@ -17,7 +17,7 @@ VOTES_OF_A_PAGE: Final = 2_000
 REPORT_PART_BYTES: Final = 256 * 1024
 MAX_REPORT_PARTS: Final = 512
 
-_Start: TypeAlias = Annotated[bytes, msgspec.Meta(max_length=32)]
+type _Start = Annotated[bytes, msgspec.Meta(max_length=32)]
 
 
 class AskChallenge(msgspec.Struct, frozen=True, array_like=True, tag=8):
@@ -95,9 +95,7 @@ class GuestVotesHeld(msgspec.Struct, frozen=True, array_like=True, tag=12):
     ]
 
 
-FounderRequest: TypeAlias = (
+FounderRequest = (
     AskChallenge | ProveFounder | AskGuestReport | AskProposals | AskGuestVotes
 )
-FounderAnswer: TypeAlias = (
-    FounderChallenge | GuestReportHeld | ProposalsHeld | GuestVotesHeld
-)
+type FounderAnswer = FounderChallenge | GuestReportHeld | ProposalsHeld | GuestVotesHeld

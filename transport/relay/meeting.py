@@ -8,7 +8,7 @@ import asyncio
 import os
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
-from typing import TYPE_CHECKING, Final, TypeAlias
+from typing import TYPE_CHECKING, Final
 
 import msgspec
 
@@ -40,7 +40,7 @@ ANSWERED_CALLS: Final = 40
 """The burst of incoming calls; beyond it and `ANSWERED_PER_SECOND` they are dropped."""
 ANSWERED_PER_SECOND: Final = 4
 
-AnswerCall: TypeAlias = Callable[[str, bytes], Awaitable[bytes | None]]
+type AnswerCall = Callable[[str, bytes], Awaitable[bytes | None]]
 """Takes the name and the body of a call; returns the answer, None to refuse."""
 
 
@@ -102,7 +102,7 @@ class Attendance:
         """
         return await self._call(MeetingCall(peer, os.urandom(CALL_BYTES), name, body))
 
-    async def open_stream(self, peer: DeviceId, offer: bytes) -> "MessageSocket | None":
+    async def open_stream(self, peer: DeviceId, offer: bytes) -> MessageSocket | None:
         """Return a stream to a device that the relay passes on, None without one."""
         call = MeetingCall(peer, os.urandom(CALL_BYTES), LINK, offer)
         return None if await self._call(call) is None else await self._pass(call.id)
@@ -146,7 +146,7 @@ class Attendance:
             if take is not None and (socket := await self._pass(call.id)) is not None:
                 await take(socket, "relay")
 
-    async def _pass(self, number: bytes) -> "MessageSocket | None":
+    async def _pass(self, number: bytes) -> MessageSocket | None:
         """Open the relayed stream with the token `number`; None on failure."""
         from transport.relay.websocket import WebSocket  # loaded by entering
 

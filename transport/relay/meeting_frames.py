@@ -4,7 +4,7 @@ Specification: docs/protocol/meeting.md. In a frame to the relay, `peer` is the 
 that shall get it. The relay puts the sender in its place.
 """
 
-from typing import Annotated, Final, TypeAlias
+from typing import Annotated, Final
 
 import msgspec
 
@@ -22,7 +22,7 @@ INVITER: Final = DeviceId(bytes(16))
 """Stands for the inviting device in a meeting for pairing."""
 _MAX_FRAME_BYTES: Final = MAX_BODY_BYTES + 4096
 
-_Body: TypeAlias = Annotated[bytes, msgspec.Meta(max_length=MAX_BODY_BYTES)]
+type _Body = Annotated[bytes, msgspec.Meta(max_length=MAX_BODY_BYTES)]
 
 
 class MeetingCall(msgspec.Struct, frozen=True, array_like=True, tag=0):
@@ -55,7 +55,7 @@ class DeviceLeft(msgspec.Struct, frozen=True, array_like=True, tag=3):
     device: Bytes16
 
 
-MeetingFrame: TypeAlias = MeetingCall | MeetingReply | DevicesArrived | DeviceLeft
+type MeetingFrame = MeetingCall | MeetingReply | DevicesArrived | DeviceLeft
 
 
 def encode_meeting_frame(frame: MeetingFrame) -> bytes:

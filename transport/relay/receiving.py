@@ -9,7 +9,7 @@ Specification: docs/protocol/relay-link.md.
 import asyncio
 from collections.abc import AsyncIterator, Sequence
 from contextlib import suppress
-from typing import Final, Protocol, TypeAlias
+from typing import Final, Protocol
 
 import msgspec
 
@@ -128,7 +128,7 @@ class MeetingVisit(msgspec.Struct, frozen=True):
     link: Link
 
 
-Entered: TypeAlias = tuple[SpaceId, Link] | BoxVisit | MeetingVisit
+type Entered = tuple[SpaceId, Link] | BoxVisit | MeetingVisit
 
 
 class GreetedVisit(msgspec.Struct, frozen=True):

@@ -4,7 +4,7 @@ Specification: docs/protocol/open-circle.md. Rule: the member asks, the relay an
 each request once.
 """
 
-from typing import Annotated, Final, TypeAlias
+from typing import Annotated, Final
 
 import msgspec
 
@@ -37,15 +37,13 @@ MAX_HEIGHT: Final = 12
 MAX_HOLDERS: Final = 10
 """Circles listed per collective node."""
 
-_Cell: TypeAlias = Annotated[int, msgspec.Meta(ge=0, lt=2**31)]
-_Count: TypeAlias = _Cell
-_Vector: TypeAlias = Annotated[bytes, msgspec.Meta(max_length=520)]
-_Code: TypeAlias = Annotated[str, msgspec.Meta(max_length=MAX_CODE_CHARACTERS)]
-_Statement: TypeAlias = Annotated[bytes, msgspec.Meta(max_length=MAX_STATEMENT_BYTES)]
-_Ranges: TypeAlias = Annotated[
-    tuple[NameRange, ...], msgspec.Meta(max_length=MAX_RANGES)
-]
-SharedSums: TypeAlias = tuple[SetSummary, SetSummary, SetSummary, SetSummary]
+type _Cell = Annotated[int, msgspec.Meta(ge=0, lt=2**31)]
+type _Count = _Cell
+type _Vector = Annotated[bytes, msgspec.Meta(max_length=520)]
+type _Code = Annotated[str, msgspec.Meta(max_length=MAX_CODE_CHARACTERS)]
+type _Statement = Annotated[bytes, msgspec.Meta(max_length=MAX_STATEMENT_BYTES)]
+type _Ranges = Annotated[tuple[NameRange, ...], msgspec.Meta(max_length=MAX_RANGES)]
+type SharedSums = tuple[SetSummary, SetSummary, SetSummary, SetSummary]
 """The summaries of the sets in `SHARED`, in that order."""
 
 
@@ -188,7 +186,7 @@ class SharingRefused(msgspec.Struct, frozen=True, array_like=True, tag=2):
     cause: RefusalCause
 
 
-SharingRequest: TypeAlias = (
+type SharingRequest = (
     OpenCircleHere
     | CompareRanges
     | BringItems
@@ -198,7 +196,7 @@ SharingRequest: TypeAlias = (
     | AskNodes
     | FounderRequest
 )
-SharingAnswer: TypeAlias = (
+type SharingAnswer = (
     RangesCompared
     | SharingDone
     | SharingRefused

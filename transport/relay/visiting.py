@@ -7,7 +7,7 @@ loads OpenSSL. Each function closes everything if it fails or is cancelled.
 import asyncio
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -62,7 +62,7 @@ ANSWER_SECONDS: Final = 15
 """The relay has this time for the handshake and its answer, or for each page."""
 MAX_RECOVERED_BYTES: Final = 64 * 1024 * 1024
 """The limit on the total size of the statements received during recovery."""
-NoteAllowances: TypeAlias = Callable[[tuple[bytes, ...]], None]
+type NoteAllowances = Callable[[tuple[bytes, ...]], None]
 """A callback for the allowances that a relay grants."""
 
 
@@ -160,7 +160,7 @@ async def meet_inviter(address: RelayAddress, nameplate: int) -> EnteredMeeting:
 
 
 async def _meet(
-    address: RelayAddress, wish: Callable[["_Visit"], MeetingWish]
+    address: RelayAddress, wish: Callable[[_Visit], MeetingWish]
 ) -> EnteredMeeting:
     async with _visit(await WebSocket.connect(address.url)) as visit:
         await visit.send(wish(visit))

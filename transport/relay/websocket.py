@@ -39,8 +39,8 @@ class WebSocket:
 
     def __init__(
         self,
-        socket: "ClientWebSocketResponse | web.WebSocketResponse",
-        session: "ClientSession | None" = None,
+        socket: ClientWebSocketResponse | web.WebSocketResponse,
+        session: ClientSession | None = None,
     ) -> None:
         """Use an open socket; `session` is closed with it."""
         self._socket = socket
@@ -80,7 +80,7 @@ class WebSocket:
 
     @classmethod
     async def _connect(
-        cls, url: str, context: ssl.SSLContext | None, tunnel: "TunnelConnector | None"
+        cls, url: str, context: ssl.SSLContext | None, tunnel: TunnelConnector | None
     ) -> Self:
         from aiohttp.client import ClientSession, ClientTimeout, ClientWSTimeout
 

@@ -6,7 +6,6 @@ Specification: docs/protocol/sync.md. A session never acts itself:
 
 from collections.abc import Mapping, Sequence
 from enum import Enum
-from typing import TypeAlias
 
 import msgspec
 
@@ -271,7 +270,7 @@ class Moving(msgspec.Struct, frozen=True):
     """A stall is over: there is progress again, or nothing is pending any more."""
 
 
-News: TypeAlias = (
+type News = (
     Greeted
     | Conditioned
     | Progress
@@ -386,7 +385,7 @@ class End(msgspec.Struct, frozen=True):
     """The farewell of the peer, if the peer ended the session."""
 
 
-Action: TypeAlias = (
+type Action = (
     Send
     | Load
     | Keep

@@ -5,7 +5,7 @@ which it runs.
 """
 
 from collections.abc import Callable, Mapping, Sequence
-from typing import Final, Protocol, TypeAlias
+from typing import Final, Protocol
 
 import msgspec
 
@@ -109,8 +109,8 @@ class ReplicaPort(Protocol):
         """Handle news about the session."""
 
 
-Writing: TypeAlias = Keep | KeepStatements | KeepCheckpointParts | NoteAcknowledged
-Reading: TypeAlias = Load | LoadStatements | WriteCheckpoint | LoadCheckpointPart
+type Writing = Keep | KeepStatements | KeepCheckpointParts | NoteAcknowledged
+type Reading = Load | LoadStatements | WriteCheckpoint | LoadCheckpointPart
 
 
 class Exchange:

@@ -9,7 +9,7 @@ apply to the frames of every session.
 """
 
 from enum import IntEnum
-from typing import Annotated, Final, TypeAlias
+from typing import Annotated, Final
 
 import msgspec
 
@@ -87,15 +87,15 @@ class Farewell(IntEnum):
     """The receiver of this farewell has written two histories: its home was copied."""
 
 
-_Device: TypeAlias = Annotated[DeviceId, msgspec.Meta(min_length=16, max_length=16)]
-_Sequence: TypeAlias = Annotated[int, msgspec.Meta(ge=1, le=MAX_SEQUENCE)]
-_Count: TypeAlias = Annotated[int, msgspec.Meta(ge=0, le=MAX_SEQUENCE)]
-_Part: TypeAlias = Annotated[int, msgspec.Meta(ge=0, le=MAX_PARTS)]
-Vector: TypeAlias = dict[_Device, _Sequence]
-_Vector: TypeAlias = Annotated[Vector, msgspec.Meta(max_length=MAX_DEVICES)]
+type _Device = Annotated[DeviceId, msgspec.Meta(min_length=16, max_length=16)]
+type _Sequence = Annotated[int, msgspec.Meta(ge=1, le=MAX_SEQUENCE)]
+type _Count = Annotated[int, msgspec.Meta(ge=0, le=MAX_SEQUENCE)]
+type _Part = Annotated[int, msgspec.Meta(ge=0, le=MAX_PARTS)]
+type Vector = dict[_Device, _Sequence]
+type _Vector = Annotated[Vector, msgspec.Meta(max_length=MAX_DEVICES)]
 
 
-_Counter: TypeAlias = Annotated[int, msgspec.Meta(ge=0, le=2**53)]
+type _Counter = Annotated[int, msgspec.Meta(ge=0, le=2**53)]
 
 
 class _Frame(msgspec.Struct, frozen=True, array_like=True):
@@ -359,9 +359,9 @@ class VectorsGiven(_Frame, frozen=True, tag=76):
     """One embedding per requested text hash; empty bytes where the sender has none."""
 
 
-BulkFrame: TypeAlias = FilePiece | VectorsGiven
+type BulkFrame = FilePiece | VectorsGiven
 """Side frames that are sent only while no envelope waits."""
-SideFrame: TypeAlias = (
+type SideFrame = (
     Presence
     | Addresses
     | Forward
@@ -375,7 +375,7 @@ SideFrame: TypeAlias = (
     | VectorsWanted
     | VectorsGiven
 )
-SyncFrame: TypeAlias = (
+type SyncFrame = (
     Hello
     | RosterHashes
     | Statements
@@ -390,7 +390,7 @@ SyncFrame: TypeAlias = (
     | CheckpointOffer
     | CheckpointAccept
 )
-Frame: TypeAlias = SyncFrame | SideFrame | CheckpointWanted
+type Frame = SyncFrame | SideFrame | CheckpointWanted
 
 
 def encode(frame: Frame) -> bytes:

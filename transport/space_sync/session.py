@@ -16,7 +16,7 @@ Specification: docs/protocol/sync.md. Rules of this file:
 """
 
 from collections.abc import Sequence
-from typing import Final, TypeAlias
+from typing import Final
 
 from crdt.ids import DeviceId
 from transport.space_sync.actions import (
@@ -97,7 +97,7 @@ _NEEDS_PROOF: Final = (Farewell.FORKED, Farewell.ROLLED_BACK)
 _LIMITED: Final = (Presence, Addresses, Forward, AnnouncedCircles, Confirmed)
 """Side frames that are dropped when they exceed the rate limit."""
 
-ActionsOrEnd: TypeAlias = list[Action] | EndCause
+type ActionsOrEnd = list[Action] | EndCause
 
 
 class SyncSession:

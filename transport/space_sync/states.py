@@ -5,7 +5,7 @@ Specification: docs/protocol/sync.md, which has the same table.
 
 from collections.abc import Mapping
 from enum import Enum, auto
-from typing import Final, TypeAlias
+from typing import Final
 
 from transport.space_sync.actions import EndCause
 from transport.space_sync.frames import (
@@ -58,7 +58,7 @@ class Trigger(Enum):
     """All statements of the peer are durable here, or the rosters were the same."""
 
 
-Cue: TypeAlias = type[Frame] | Trigger
+type Cue = type[Frame] | Trigger
 
 TRANSITIONS: Final[Mapping[tuple[State, Cue], State]] = {
     (State.GREETING, Hello): State.AGREEING,

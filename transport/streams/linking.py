@@ -9,7 +9,7 @@ Specification: docs/protocol/signalling.md, "Connections over a stream".
 
 import asyncio
 from collections.abc import Awaitable, Callable
-from typing import TYPE_CHECKING, Final, TypeAlias
+from typing import TYPE_CHECKING, Final
 
 from crdt.errors import PeerError
 from crdt.ids import DeviceId
@@ -26,9 +26,9 @@ _NO_ANSWER: Final = bytes(32)
 """The answer hash in a stream's `LinkTranscript`: a stream's offer gets no answer."""
 _NO_WEBRTC: Final = Description("none", "0" * 22, bytes(32), ())
 
-OpenStream: TypeAlias = Callable[[bytes], Awaitable["MessageSocket | None"]]
+type OpenStream = Callable[[bytes], Awaitable["MessageSocket | None"]]
 """Sends a sealed offer; returns the stream if the peer accepts it."""
-TakeStream: TypeAlias = Callable[["MessageSocket", LinkKind], Awaitable[bool]]
+type TakeStream = Callable[["MessageSocket", LinkKind], Awaitable[bool]]
 """Makes a link of a stream, or closes it; returns whether there is a link."""
 
 
@@ -51,7 +51,7 @@ def accept_stream(switchboard: Switchboard, sealed: bytes) -> TakeStream | None:
     if offer is None:
         return None
 
-    async def take(socket: "MessageSocket", kind: LinkKind) -> bool:
+    async def take(socket: MessageSocket, kind: LinkKind) -> bool:
         role = BindRole.ANSWERER
         link = await _bind(switchboard, socket, kind, (offer.sender, offer.hash), role)
         return link is not None and await switchboard.hand_in(link)
@@ -61,7 +61,7 @@ def accept_stream(switchboard: Switchboard, sealed: bytes) -> TakeStream | None:
 
 async def _bind(
     switchboard: Switchboard,
-    socket: "MessageSocket",
+    socket: MessageSocket,
     kind: LinkKind,
     offered: tuple[SignallingMember, bytes],
     role: BindRole,

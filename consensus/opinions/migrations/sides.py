@@ -13,7 +13,7 @@ from collections.abc import Collection, Mapping, Sequence
 from fractions import Fraction
 from itertools import accumulate, chain
 from math import isqrt
-from typing import Final, Protocol, TypeAlias
+from typing import Final, Protocol
 
 import numpy as np
 
@@ -33,7 +33,7 @@ SCALE: Final = 2**12
 VALUES: Final = {Stance.AFFIRM: UNIT, Stance.DISSENT: -UNIT}
 _COLUMNS_AT_ONCE: Final = 4_096
 
-Sides: TypeAlias = tuple[frozenset[Author], frozenset[Author]]
+type Sides = tuple[frozenset[Author], frozenset[Author]]
 """The larger side comes first."""
 
 

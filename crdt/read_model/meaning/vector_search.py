@@ -9,7 +9,7 @@ decides.
 import threading
 from collections.abc import Callable, Iterator, Sequence
 from itertools import islice
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -52,8 +52,8 @@ _READ_AT_ONCE: Final = 10_000
 _MORE_CANDIDATES: Final = 20
 """Extra candidates, as a note's combined score can rank above both of its parts."""
 
-_Loaded: TypeAlias = tuple[SignIndex, PassageIndex, StoredModel]
-_Ranked: TypeAlias = dict[int, RankedVector]
+type _Loaded = tuple[SignIndex, PassageIndex, StoredModel]
+type _Ranked = dict[int, RankedVector]
 """Each node's best matching vector, by node number."""
 
 

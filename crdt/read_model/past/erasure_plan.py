@@ -3,7 +3,7 @@
 import posixpath
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from typing import Literal, TypeAlias
+from typing import Literal
 
 import apsw
 import msgspec
@@ -18,7 +18,7 @@ from crdt.read_model.past.trash import trashed_nodes
 from crdt.read_model.rows import NODE_COLUMNS, read_node, to_node
 from fractality_client.messages import Message
 
-ErasureReason: TypeAlias = Literal[
+type ErasureReason = Literal[
     "named", "trash", "former key", "other version", "attachment"
 ]
 

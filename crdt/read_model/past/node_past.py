@@ -77,7 +77,7 @@ class FieldsBefore(msgspec.Struct, frozen=True, array_like=True):
     metadata: Metadata
     is_deleted: bool
 
-    def different(self, other: "FieldsBefore") -> set[str]:
+    def different(self, other: FieldsBefore) -> set[str]:
         """Return which fields differ; names of metadata begin with `m.`."""
         names = ("label", "type", "network", "is_deleted")
         found = {each for each in names if getattr(self, each) != getattr(other, each)}
@@ -107,7 +107,7 @@ class Before(msgspec.Struct, frozen=True, array_like=True):
     was_absent: bool = False
     """Whether the change made the node."""
 
-    def joined(self, later: "Before") -> "Before":
+    def joined(self, later: Before) -> Before:
         """Combine the old values of two consecutive changes; the earlier ones win."""
         known = {(edge.type, edge.target) for edge in self.edges}
         edges = [each for each in later.edges if (each.type, each.target) not in known]

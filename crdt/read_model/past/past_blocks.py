@@ -15,14 +15,14 @@ import sys
 import zlib
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from operator import itemgetter
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
 
 import apsw
 import msgspec
 
 from crdt.store.base_texts import compress, decompress
 
-ChangeRow: TypeAlias = tuple[int, int, int, int, int, int, bytes]
+type ChangeRow = tuple[int, int, int, int, int, int, bytes]
 """(id, node, step, time in ms, device, whether it replaced an edit of this device,
 what it replaced in JSON)."""
 

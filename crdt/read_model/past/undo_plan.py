@@ -15,7 +15,7 @@ import sys
 from collections.abc import Collection, Container, Iterable, Iterator, Mapping, Sequence
 from functools import cache
 from itertools import islice
-from typing import Final, Literal, Protocol, TypeAlias
+from typing import Final, Literal, Protocol
 
 import apsw
 import msgspec
@@ -58,7 +58,7 @@ from crdt.read_model.past.undo_trees import ReplacedChildEdge, kept_child_edges
 from crdt.read_model.rows import read_edge, read_node
 from crdt.store.bodies import load_text
 
-UndoEffect: TypeAlias = Literal["remove", "restore", "change"]
+type UndoEffect = Literal["remove", "restore", "change"]
 MAX_PASSED: Final = 200
 _TOPICS: Final = (
     f"SELECT id FROM node WHERE type = '{TOPIC_TYPE}' AND state = {VISIBLE}"

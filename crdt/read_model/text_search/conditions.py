@@ -1,13 +1,11 @@
 """The conditions that the operators of a search are parsed into."""
 
-from typing import Final, Literal, TypeAlias, get_args
+from typing import Final, Literal, get_args
 
 import msgspec
 
-PassageKind: TypeAlias = Literal[
-    "line", "block", "section", "task", "task-todo", "task-done"
-]
-PASSAGE_KINDS: Final[tuple[PassageKind, ...]] = get_args(PassageKind)
+type PassageKind = Literal["line", "block", "section", "task", "task-todo", "task-done"]
+PASSAGE_KINDS: Final[tuple[PassageKind, ...]] = get_args(PassageKind.__value__)
 
 
 class Text(msgspec.Struct, frozen=True):
@@ -29,32 +27,32 @@ class Within(msgspec.Struct, frozen=True):
     """`operator:part`, such as `path:2026` or `line:(mix flour)`."""
 
     operator: str
-    part: "SearchCondition"
+    part: SearchCondition
 
 
 class Property(msgspec.Struct, frozen=True):
     """`[name:value]`, or `[name]` without a value."""
 
-    name: "SearchCondition"
-    value: "SearchCondition | None"
+    name: SearchCondition
+    value: SearchCondition | None
 
 
 class Not(msgspec.Struct, frozen=True):
     """The negation of a condition."""
 
-    part: "SearchCondition"
+    part: SearchCondition
 
 
 class And(msgspec.Struct, frozen=True):
     """The conjunction of conditions."""
 
-    parts: "tuple[SearchCondition, ...]"
+    parts: tuple[SearchCondition, ...]
 
 
 class Or(msgspec.Struct, frozen=True):
     """The disjunction of conditions."""
 
-    parts: "tuple[SearchCondition, ...]"
+    parts: tuple[SearchCondition, ...]
 
 
 class QueryCondition(And, frozen=True):
@@ -64,9 +62,7 @@ class QueryCondition(And, frozen=True):
     """The query's words outside of operators. Nodes that have them are tested first."""
 
 
-SearchCondition: TypeAlias = (
-    Text | RegularExpression | Within | Property | Not | And | Or
-)
+type SearchCondition = Text | RegularExpression | Within | Property | Not | And | Or
 
 
 def exact_where_excluded(

@@ -3,7 +3,7 @@
 import html
 import re
 from itertools import islice
-from typing import Final, Literal, TypeAlias
+from typing import Final, Literal
 
 import msgspec
 
@@ -17,7 +17,7 @@ from crdt.read_model.text_search.terms import count_terms, find_terms
 from crdt.unicode_forms import normalized
 from fractality_client.shapes import MatchLocation
 
-FoundIn: TypeAlias = Literal["label", "text", "properties"]
+type FoundIn = Literal["label", "text", "properties"]
 _CHARACTERS: Final = 160
 _REACH: Final = 200
 """Characters of Markdown around a match that are enough for an excerpt."""

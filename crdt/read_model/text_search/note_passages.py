@@ -6,7 +6,7 @@ parser of CommonMark is too slow.
 
 import re
 from collections.abc import Iterator
-from typing import Final, Literal, TypeAlias, cast
+from typing import Final, Literal, cast
 
 _LINE: Final = re.compile(
     r"""(?P<quote>(?>[ \t]*+>)*+)[ \t]*+
@@ -17,7 +17,7 @@ _LINE: Final = re.compile(
 )
 _RULE: Final = re.compile(r" {0,3}(?:(?P<underline>=++|--++)|\*{3,}+|_{3,}+)[ \t]*+")
 _BOX: Final = re.compile(r"\[[^\]]\](?!\S)")
-_Kind: TypeAlias = Literal["text", "item", "code", "heading", "task-todo", "task-done"]
+type _Kind = Literal["text", "item", "code", "heading", "task-todo", "task-done"]
 
 
 def passages_of(kind: str, text: str) -> Iterator[str]:

@@ -12,7 +12,7 @@ Rule: a text that does not parse is searched as words, and a remark says so.
 import re
 from collections import deque
 from collections.abc import Iterator
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -67,7 +67,7 @@ _PROPERTY_TOKEN: Final = re.compile(
 _PROPERTY: Final = re.compile(rf"\[({_NAME}):?(.*)\]", re.DOTALL)
 _NEGATIVE: Final = re.compile(r"-\d")
 _IN_PROPERTY: Final = "[]"
-_Tokens: TypeAlias = deque[tuple[str, str]]
+type _Tokens = deque[tuple[str, str]]
 
 
 class ParsedQuery(msgspec.Struct, frozen=True):

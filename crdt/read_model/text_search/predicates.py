@@ -8,7 +8,7 @@ import re
 import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from decimal import Decimal
-from typing import Any, Final, TypeAlias, TypeVar
+from typing import Any, Final
 
 from crdt.graph.records import Metadata
 from crdt.read_model.text_search.conditions import (
@@ -30,8 +30,7 @@ from crdt.read_model.text_search.word_forms import WordForms
 from crdt.read_model.text_search.written_texts import SearchedTexts
 from crdt.unicode_forms import normalized
 
-_Tested = TypeVar("_Tested")
-_Predicate: TypeAlias = Callable[[_Tested], bool]
+type _Predicate[Tested] = Callable[[Tested], bool]
 _COMPARISON: Final = re.compile(r'([<>]=?)\s*"?([^"]+)"?')
 _ORDERS: Final[dict[str, Callable[[Any, Any], bool]]] = {
     "<": operator.lt,
@@ -179,10 +178,10 @@ class Predicates:
         )
 
 
-def _combined(
+def _combined[Tested](
     condition: SearchCondition,
-    test_of: Callable[[SearchCondition], _Predicate[_Tested]],
-) -> _Predicate[_Tested]:
+    test_of: Callable[[SearchCondition], _Predicate[Tested]],
+) -> _Predicate[Tested]:
     if isinstance(condition, Not):
         test = test_of(condition.part)
         return lambda tested: not test(tested)

@@ -5,7 +5,7 @@ Rule: only terms reach FTS5, always in quotes. No typed character is syntax ther
 
 from collections.abc import Callable, Container, Iterable, Iterator, Sequence
 from itertools import islice, pairwise
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -34,7 +34,7 @@ _CORRECTION: Final = 0.8
 _PREFIX: Final = 0.4
 _COMPOUND: Final = 0.3
 
-Terms: TypeAlias = tuple[str, ...]
+type Terms = tuple[str, ...]
 
 
 class Variant(msgspec.Struct, frozen=True):
@@ -70,7 +70,7 @@ class QueryWord(msgspec.Struct, frozen=True):
         """The FTS5 expression that matches the word."""
         return any_of(self.variants)
 
-    def without_short_prefix(self) -> "QueryWord":
+    def without_short_prefix(self) -> QueryWord:
         """Return the word without a short prefix variant, which is slow to match."""
         kept = (e for e in self.variants if self.count is not None or not e.is_prefix)
         return QueryWord(self.offset, (*kept,), self.count)

@@ -64,7 +64,7 @@ def translated(source: str) -> str:
     return expression
 
 
-def compiled(expression: str, *, matches_case: bool) -> "regex.Pattern[str]":
+def compiled(expression: str, *, matches_case: bool) -> regex.Pattern[str]:
     """Compile what `translated` returned. `^` and `$` match at each line."""
     import regex  # most searches need none
 

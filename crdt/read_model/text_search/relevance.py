@@ -11,7 +11,7 @@ import re
 from collections import Counter, deque
 from collections.abc import Iterable, Iterator, Sequence
 from enum import IntEnum
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -53,7 +53,7 @@ _MOST_ALIASES: Final = 50
 _HEADING_LINE: Final = re.compile(r"#[ \t](?<![^#\s]..)(.{1,300}+)$", re.MULTILINE)
 _ALIAS_LINE: Final = re.compile(r"^alias:: (.{1,300})$", re.MULTILINE)
 
-ColumnMatches: TypeAlias = dict[int, list[tuple[Variant, list[int]]]]
+type ColumnMatches = dict[int, list[tuple[Variant, list[int]]]]
 """By the index of a query word: its variants in a text, with their term offsets."""
 
 

@@ -9,7 +9,7 @@ Rules of this file:
 import hashlib
 from collections.abc import Iterator
 from itertools import islice
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -54,7 +54,7 @@ from crdt.store.sources.given_items import (
     write_given,
 )
 
-FieldsAndText: TypeAlias = tuple[ItemFields, str]
+type FieldsAndText = tuple[ItemFields, str]
 """The fields of a node that people see, and its text."""
 _READ: Final = 4 * MOST_STATES
 """Number of history entries to read for a renamed node's distinct earlier states."""

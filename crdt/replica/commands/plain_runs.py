@@ -10,7 +10,7 @@ is refused, or does more than create one new node or edge, nothing is staged her
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from itertools import groupby
-from typing import Final, TypeAlias, TypeVar
+from typing import Final
 
 from crdt.envelopes.payload import ShardChange
 from crdt.errors import InvalidError, RefusedError
@@ -46,8 +46,7 @@ from crdt.yjs.profile import EDGES, NODES
 LEAST_RUN: Final = 16
 """Minimum number of commands for the bulk path; fewer are faster one by one."""
 _CREATIONS: Final = PutNode, PutEdge
-Item = TypeVar("Item")
-_EdgeName: TypeAlias = tuple[NodeKey, str, NodeKey]
+type _EdgeName = tuple[NodeKey, str, NodeKey]
 """(source, type, target)."""
 
 
@@ -100,7 +99,9 @@ def _create_all(batch: WriteBatch, run: Sequence[Executable]) -> list[Outcome] |
     return [Outcome(each.key, is_created=True) for each in batch.events[first:]]
 
 
-def _in_order(run: Sequence[Executable], found: list[Item], nodes: int) -> list[Item]:
+def _in_order[Item](
+    run: Sequence[Executable], found: list[Item], nodes: int
+) -> list[Item]:
     """Put results that list `nodes` nodes and then the edges into command order."""
     of_nodes, of_edges = iter(found[:nodes]), iter(found[nodes:])
     return [next(of_nodes if isinstance(each, PutNode) else of_edges) for each in run]

@@ -8,7 +8,6 @@ from collections import Counter, deque
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import cache, partial
 from itertools import islice
-from typing import TypeAlias
 
 from crdt.graph.placements import PlacementClaim, claims_in, next_stamp, with_claims
 from crdt.graph.records import Edge
@@ -29,7 +28,7 @@ from crdt.replica.commands.child_edges import (
 )
 from crdt.replica.staging.write_batch import WriteBatch
 
-_Parents: TypeAlias = Callable[[NodeKey], Sequence[Edge]]
+type _Parents = Callable[[NodeKey], Sequence[Edge]]
 
 
 def break_cycles(batch: WriteBatch, keys: Iterable[NodeKey]) -> None:

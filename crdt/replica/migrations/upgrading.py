@@ -13,7 +13,7 @@ from contextlib import closing
 from functools import partial
 from itertools import islice, zip_longest
 from pathlib import Path
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 import msgspec
 
@@ -41,7 +41,6 @@ from crdt.store.statements import write_keys
 from crdt.store.store_files import DATABASE_NAME, integrity_faults, write_key_check
 from crdt.yjs.document import BodyDocument, merge
 
-_Item = TypeVar("_Item")
 _HISTORIES: Final = ("stream", "stream_hour", "stream_day")
 _UNCHANGED: Final = (*_HISTORIES, "archive_part", "archived_node")
 """Tables that are copied as they are. They name nodes by their numbers."""
@@ -107,7 +106,7 @@ def convert_legacy(
     _check(old.connection, folder, key)
 
 
-def _chunks(items: Iterable[_Item], size: int) -> Iterator[list[_Item]]:
+def _chunks[Item](items: Iterable[Item], size: int) -> Iterator[list[Item]]:
     left = iter(items)
     return iter(lambda: list(islice(left, size)), [])
 

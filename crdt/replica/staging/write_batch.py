@@ -15,7 +15,7 @@ Rules of this file:
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field
-from typing import Final, TypeAlias
+from typing import Final
 
 import apsw
 import msgspec
@@ -93,7 +93,7 @@ EDIT_MS = 60_000
 """Typed edits of a body within this interval count as one change of its node."""
 _TURN_MS = 1_000
 """Minimum interval between updates of a node's time of change while people type."""
-ChangeOrigin: TypeAlias = tuple[int, int]
+type ChangeOrigin = tuple[int, int]
 """(local number of a device, sequence of its envelope).
 
 This device has the number 0, and its sequence is 0 until the envelope is sealed.

@@ -6,7 +6,7 @@ the undone changes already applied.
 
 import hashlib
 from collections.abc import Mapping
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
 
 import apsw
 import msgspec
@@ -16,10 +16,10 @@ from crdt.graph.records import pack_record
 
 HANDED_OVER: Final = ".fractality/handed over"
 """The pseudo-source for renamed or merged nodes; its items are their former keys."""
-_Columns: TypeAlias = tuple[int, bytes, str, bytes, bytes]
+type _Columns = tuple[int, bytes, str, bytes, bytes]
 """A `given_item` row: (node number, content hash, text hash, fields, links)."""
 _FORMER: Final = msgspec.msgpack.Decoder(_Columns)
-_Links: TypeAlias = list[tuple[str, str, ItemLink]]
+type _Links = list[tuple[str, str, ItemLink]]
 _FIELDS: Final = msgspec.msgpack.Decoder(ItemFields)
 _FIELDS_IN_JSON: Final = msgspec.json.Decoder(ItemFields)
 _LINKS: Final = msgspec.msgpack.Decoder(_Links)

@@ -85,15 +85,15 @@ class FileMark(msgspec.Struct, frozen=True, array_like=True):
     the file could change again within the same timestamp.
     """
 
-    def proves(self, other: "FileMark | None") -> bool:
+    def proves(self, other: FileMark | None) -> bool:
         """Whether the stat `other` proves that the file's content is unchanged."""
         return self == other and self.touched_ns != YOUNG
 
-    def is_still(self, later: "FileMark | None") -> bool:
+    def is_still(self, later: FileMark | None) -> bool:
         """Whether a later stat is equal, ignoring the change time of a `YOUNG` file."""
         return self == later or (self.touched_ns == YOUNG and self.is_renamed(later))
 
-    def is_renamed(self, other: "FileMark | None") -> bool:
+    def is_renamed(self, other: FileMark | None) -> bool:
         """Whether another stat is equal but for the change time, as after a rename."""
         return other == FileMark(
             self.size, self.time_ns, self.inode, other.touched_ns if other else 0

@@ -1,6 +1,6 @@
 """The pairing code for one phone, and the state of its pairing."""
 
-from typing import Final, Literal, TypeAlias
+from typing import Final, Literal
 
 from crdt.errors import ConflictError
 from crdt.store.phones import Phone
@@ -8,7 +8,7 @@ from fractality_client.messages import Message
 from transport.phones.frames import PhoneStanding
 
 LIFE_MS: Final = 10 * 60 * 1000
-PhoneInvitationState: TypeAlias = Literal["open", "asking", "paired", "over"]
+type PhoneInvitationState = Literal["open", "asking", "paired", "over"]
 
 
 class PhoneInvitation:

@@ -210,11 +210,11 @@ class PhoneServer(MeshListener):
             seats.append(self.invitation)
         return seats
 
-    def _visitors(self) -> dict[str, "Visitor"]:
+    def _visitors(self) -> dict[str, Visitor]:
         return {ice_password(x.secret): partial(self._serve, x) for x in self._seats()}
 
     async def _serve(
-        self, seat: Phone | PhoneInvitation, socket: "MessageSocket"
+        self, seat: Phone | PhoneInvitation, socket: MessageSocket
     ) -> None:
         from daemon.access.phone_server.connection import PhoneConnection
         from daemon.access.phone_server.tunnel import api_as
@@ -242,7 +242,7 @@ class PhoneServer(MeshListener):
             self._connections -= {connection}
 
     async def _ask(
-        self, invitation: PhoneInvitation, connection: "PhoneConnection"
+        self, invitation: PhoneInvitation, connection: PhoneConnection
     ) -> None:
         """Consume the pairing code, and let the phone wait for confirmation."""
         wall_ms, now_ms = self._clocks.wall_ms, self._clocks.wall_ms()

@@ -7,7 +7,7 @@ chooses neither the host nor the token, and only the headers that are named here
 import asyncio
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager, suppress
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 from aiohttp import ClientError, ClientSession, ClientTimeout, hdrs
@@ -29,7 +29,7 @@ MAX_REQUESTS: Final = 64
 OUTBOX: Final = "/v1/phones/outbox"
 _ASKED: Final = frozenset({"content-type", "if-match", "idempotency-key", "range"})
 _TOLD: Final = ("Content-Type", "ETag")
-_Send: TypeAlias = Callable[[bytes], Awaitable[None]]
+type _Send = Callable[[bytes], Awaitable[None]]
 
 
 @asynccontextmanager

@@ -6,7 +6,7 @@ from contextlib import suppress
 from http import HTTPStatus
 from importlib.util import find_spec
 from pathlib import PurePath
-from typing import TYPE_CHECKING, Annotated, TypeAlias
+from typing import TYPE_CHECKING, Annotated
 
 import msgspec
 from aiohttp import web
@@ -28,11 +28,11 @@ from fractality_client.messages import Message
 if TYPE_CHECKING:
     from daemon.notes.links.names import GraphNames
 
-_Names: TypeAlias = Annotated[
+type _Names = Annotated[
     tuple[Annotated[str, msgspec.Meta(min_length=1, max_length=255)], ...],
     msgspec.Meta(max_length=64),
 ]
-_Folders: TypeAlias = Annotated[
+type _Folders = Annotated[
     tuple[Annotated[str, msgspec.Meta(min_length=1, max_length=4096)], ...],
     msgspec.Meta(max_length=64),
 ]
@@ -206,7 +206,7 @@ async def granted_folders(call: Call, paths: Sequence[str]) -> tuple[str, ...]:
     service = call.service
     named = [tree_path(service, each) for each in paths]
 
-    def find(names: "GraphNames") -> tuple[str, ...]:
+    def find(names: GraphNames) -> tuple[str, ...]:
         from daemon.notes.moving.new_notes import granted_folder  # slow to load
 
         return tuple(dict.fromkeys(granted_folder(names.graph, e) for e in named))

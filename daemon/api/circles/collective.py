@@ -2,7 +2,7 @@
 
 import secrets
 from contextlib import suppress
-from typing import Annotated, Final, Literal, TypeAlias
+from typing import Annotated, Final, Literal
 
 import msgspec
 from aiohttp import web
@@ -28,7 +28,7 @@ from fractality_client.shapes import WithMessages
 from transport.relay.relay_address import parse_relay_invitation
 from transport.relay.sharing_messages import MAX_HOLDERS, NodeOnMap
 
-MapModel: TypeAlias = Literal["english", "multilingual", "granite"]
+type MapModel = Literal["english", "multilingual", "granite"]
 _ONE: Final = 10_000
 _OF_A_TEXT: Final = 500
 """The number of characters of a note's text that go into the query's embedding."""

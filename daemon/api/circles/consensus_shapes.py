@@ -1,6 +1,6 @@
 """The documents for contributions, consensus nodes and votes."""
 
-from typing import Annotated, Literal, TypeAlias
+from typing import Annotated, Literal
 
 import msgspec
 
@@ -9,7 +9,7 @@ from consensus.opinions.report import VotedText
 from consensus.opinions.stances import StanceCount
 from daemon.api.shapes import DEFAULT_LIMIT, Limit, NodeDocument, Request
 
-Stance: TypeAlias = Literal["affirm", "dissent"]
+type Stance = Literal["affirm", "dissent"]
 
 
 class ContributionsQuery(Request, frozen=True):

@@ -5,7 +5,6 @@ import unicodedata
 from collections.abc import Mapping, Sequence
 from functools import partial
 from http import HTTPStatus
-from typing import TypeAlias
 
 import msgspec
 from aiohttp import web
@@ -48,7 +47,7 @@ class _GuestText(msgspec.Struct, frozen=True):
     since_ms: int
 
 
-_Listed: TypeAlias = PublishedText | _GuestText
+type _Listed = PublishedText | _GuestText
 
 
 @route(

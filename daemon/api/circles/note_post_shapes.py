@@ -1,6 +1,6 @@
 """The requests and answers of the routes that post many notes at once."""
 
-from typing import Annotated, Final, Literal, TypeAlias
+from typing import Annotated, Final, Literal
 
 import msgspec
 
@@ -12,7 +12,7 @@ from daemon.circles.publishing.own_posts import PostChange
 
 MAX_ITEMS: Final = 3_000
 _FEW: Final = msgspec.Meta(max_length=MAX_ITEMS)
-_Digest: TypeAlias = Annotated[str, msgspec.Meta(pattern="^[0-9a-f]{16}$")]
+type _Digest = Annotated[str, msgspec.Meta(pattern="^[0-9a-f]{16}$")]
 
 
 class NoteOrHeading(Request, frozen=True):

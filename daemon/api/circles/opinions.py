@@ -1,7 +1,7 @@
 """Routes of what a circle thinks: votes on contributions, a round, and the report."""
 
 from collections.abc import Collection
-from typing import Annotated, Final, TypeAlias
+from typing import Annotated, Final
 
 import msgspec
 from aiohttp import web
@@ -18,7 +18,7 @@ from daemon.circles.members.circle import Circle
 from daemon.circles.publishing.voting import cast_on_text, room_for_votes
 from fractality_client.messages import Message
 
-IdDigits: TypeAlias = Annotated[str, msgspec.Meta(pattern=r"^[0-9a-fA-F]{8,64}$")]
+type IdDigits = Annotated[str, msgspec.Meta(pattern=r"^[0-9a-fA-F]{8,64}$")]
 _FULL: Final = (
     f"A circle keeps your {VOTES_OF_AN_AUTHOR} newest votes. Each vote on another text"
     " now replaces your oldest one."

@@ -1,13 +1,13 @@
 """The documents for reading the posts of a circle, and for marking them as seen."""
 
-from typing import Annotated, TypeAlias
+from typing import Annotated
 
 import msgspec
 
 from daemon.api.shapes import DEFAULT_LIMIT, Limit, Request
 from fractality_client.shapes import CirclePost
 
-HexId: TypeAlias = Annotated[str, msgspec.Meta(pattern="^[0-9a-f]{64}$(?!\n)")]
+type HexId = Annotated[str, msgspec.Meta(pattern="^[0-9a-f]{64}$(?!\n)")]
 
 
 class ArrivedPostsQuery(Request, frozen=True):

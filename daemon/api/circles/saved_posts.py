@@ -93,8 +93,8 @@ async def list_saved_posts(call: Call) -> web.Response:
 
 
 async def _saved(
-    call: Call, circle: Circle, posts: Sequence["IndexedPost"]
-) -> dict[bytes, "SavedNote"]:
+    call: Call, circle: Circle, posts: Sequence[IndexedPost]
+) -> dict[bytes, SavedNote]:
     from daemon.circles.matching.topics import notes_of_posts
 
     notes = await call.service.matching().notes.notes()
@@ -104,8 +104,8 @@ async def _saved(
 async def _save(
     call: Call,
     circle: Circle,
-    post: "IndexedPost",
-    saved: "SavedNote | None",
+    post: IndexedPost,
+    saved: SavedNote | None,
     folder: str = "",
 ) -> shapes.SavingDocument:
     from daemon.api.circles.saving import SavedPart, whole_quotes

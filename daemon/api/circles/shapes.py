@@ -1,6 +1,6 @@
 """The documents for circles, their members and their invitations."""
 
-from typing import Annotated, Literal, TypeAlias
+from typing import Annotated, Literal
 
 import msgspec
 
@@ -8,7 +8,7 @@ from crdt.confidential import Confidential
 from daemon.api.shapes import Request
 from fractality_client.shapes import WithMessages
 
-PresetName: TypeAlias = Literal["strict", "broad", "multilingual", "granite"]
+type PresetName = Literal["strict", "broad", "multilingual", "granite"]
 
 
 class CircleContent(Confidential, Request, frozen=True):

@@ -144,8 +144,8 @@ async def _save(
     call: Call,
     circle: Circle,
     kind: SavedKind,
-    parts: Sequence["SavedPart"],
-    saved: "SavedNote | None",
+    parts: Sequence[SavedPart],
+    saved: SavedNote | None,
 ) -> web.Response:
     answer = await save_note(call, circle, kind, parts, saved)
     return json_response(answer, HTTPStatus.OK if saved else HTTPStatus.CREATED)
@@ -155,8 +155,8 @@ async def save_note(
     call: Call,
     circle: Circle,
     kind: SavedKind,
-    parts: Sequence["SavedPart"],
-    saved: "SavedNote | None",
+    parts: Sequence[SavedPart],
+    saved: SavedNote | None,
 ) -> shapes.SavingDocument:
     """Write posts into a new note, or into the `saved` one."""
     from daemon.api.circles import saving
@@ -170,14 +170,14 @@ async def save_note(
     return shapes.SavingDocument(key, call.service.reader.node(key).label, added)
 
 
-async def _topics(call: Call, circle: Circle) -> "MemberTopics":
+async def _topics(call: Call, circle: Circle) -> MemberTopics:
     from daemon.circles.matching.topics import member_topics
 
     service, excluded = call.service, await excluded_nodes(call.service)
     return await member_topics(service.matching(), service.bridge, circle, excluded)
 
 
-async def _named(call: Call, circle: Circle) -> "MemberTopic":
+async def _named(call: Call, circle: Circle) -> MemberTopic:
     while True:  # the result may change in between; `find` then follows it, or raises
         _, node = await call.service.bridge.find(circle, call.path["key"])
         for each in (await _topics(call, circle)).topics:
@@ -186,7 +186,7 @@ async def _named(call: Call, circle: Circle) -> "MemberTopic":
 
 
 def _document(
-    circle: Circle, topic: "MemberTopic", limit: int | None
+    circle: Circle, topic: MemberTopic, limit: int | None
 ) -> shapes.CircleTopicDocument:
     posts = [post_document(circle, each) for each in topic.posts[:limit]]
     return shapes.CircleTopicDocument(
@@ -194,7 +194,7 @@ def _document(
     )
 
 
-def _summary(circle: Circle, topic: "MemberTopic") -> dict[str, Any]:
+def _summary(circle: Circle, topic: MemberTopic) -> dict[str, Any]:
     others = {each.author for each in topic.posts} - {circle.records.author}
     return {
         "key": topic.key.hex(),
@@ -208,7 +208,7 @@ def _summary(circle: Circle, topic: "MemberTopic") -> dict[str, Any]:
     }
 
 
-def _saved_document(saved: "SavedNote | None") -> shapes.SavedNoteDocument | None:
+def _saved_document(saved: SavedNote | None) -> shapes.SavedNoteDocument | None:
     if saved is None:
         return None
     return shapes.SavedNoteDocument(

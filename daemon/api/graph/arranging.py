@@ -152,7 +152,7 @@ async def move_files(call: ScopedCall, body: MoveContent) -> MoveDocument:
     step = secrets.token_bytes(REQUEST_BYTES)
     files, foreign = _canvas_files(call.service.files), await foreign_files(call)
 
-    def change(request: "LinkRequest") -> MoveDocument:
+    def change(request: LinkRequest) -> MoveDocument:
         from daemon.notes.moving.moving import WantedMove, move
 
         wanted = WantedMove(
@@ -263,7 +263,7 @@ async def post_tree_note(call: ScopedCall, body: NewNote) -> web.Response:
     given = await asyncio.to_thread(GivenNote, body.body, body.metadata)
     step = secrets.token_bytes(REQUEST_BYTES)
 
-    def change(request: "LinkRequest") -> str:
+    def change(request: LinkRequest) -> str:
         from daemon.notes.moving.folder_tree import FolderTree
         from daemon.notes.moving.moving import apply_whole
         from daemon.notes.moving.new_notes import checked_note_path, usual_folder
@@ -294,7 +294,7 @@ async def post_tree_note(call: ScopedCall, body: NewNote) -> web.Response:
 async def get_places(call: Call) -> web.Response:
     """Return the folders for new files: the person's choices and each vault's own."""
 
-    def read(names: "GraphNames") -> PlacesDocument:
+    def read(names: GraphNames) -> PlacesDocument:
         from daemon.notes.moving.places import NewFilePlaces, known_sources
 
         places = NewFilePlaces(names.graph)

@@ -168,7 +168,7 @@ def _apply(
 def _linked(
     apply: Callable[[Replica], tuple[Applied, bytes]],
     lines: list[bytes],
-    request: "LinkRequest",
+    request: LinkRequest,
     *,
     placeholders: bool,
 ) -> tuple[Applied, bytes]:

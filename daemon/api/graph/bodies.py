@@ -89,7 +89,7 @@ async def put_body(call: ScopedCall, query: shapes.BodyQuery) -> web.Response:
 
 async def _split_off(
     call: ScopedCall, key: str, text: str, former: str
-) -> "NoteText | None":
+) -> NoteText | None:
     """Split a new body into front matter and text; return None unless the front matter
     is to become the node's properties.
     """

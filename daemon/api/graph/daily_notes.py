@@ -134,7 +134,7 @@ async def post_daily_note(call: ScopedCall, body: DailyNoteContent) -> web.Respo
     synced = {each.source for each in service.notes_folders.reports()}
     time = _time(call, body, body.day)
 
-    def find(request: "LinkRequest") -> tuple[NodeKey, bool]:
+    def find(request: LinkRequest) -> tuple[NodeKey, bool]:
         replica, scope = request.linker.replica, request.scope
         note = DailyNote(replica, time, _languages(body), body.name)
         if (found := note.find()) and scope.has(found):
@@ -168,7 +168,7 @@ async def get_daily_note(call: ScopedCall, query: DayQuery) -> web.Response:
 
     time, languages = _time(call, Whereabouts(), query.day), _languages(Whereabouts())
 
-    def find(request: "LinkRequest") -> NodeKey:
+    def find(request: LinkRequest) -> NodeKey:
         found = DailyNote(request.linker.replica, time, languages).find()
         if found is None or not request.scope.has(found):
             raise NotFoundError(Message("daily.none", "This day has no daily note."))
@@ -190,7 +190,7 @@ async def get_template(call: ScopedCall) -> web.Response:
     # It is slow to load.
     from daemon.notes.daily_notes import daily_place, daily_template, sample_names
 
-    def read(request: "LinkRequest") -> DailyTemplateDocument:
+    def read(request: LinkRequest) -> DailyTemplateDocument:
         replica, scope = request.linker.replica, request.scope
         place = daily_place(replica)
         node = daily_template(replica, place)
@@ -223,7 +223,7 @@ async def get_templates(call: Call) -> web.Response:
     """Return the notes in Obsidian's folder of templates, or else in `Templates`."""
     from daemon.notes.templates import USUAL_FOLDER, find_templates  # slow to load
 
-    def read(request: "LinkRequest") -> TemplateList:
+    def read(request: LinkRequest) -> TemplateList:
         found = find_templates(request.linker.replica)
         items = [TemplateEntry(key, name) for name, key in found.keys_by_name]
         vault = found.settings
@@ -271,7 +271,7 @@ async def post_front_matter(call: Call, body: InsertedText) -> web.Response:
     key = call.service.reader.node(call.path["key"]).key
     given = await asyncio.to_thread(text_of, body.text.encode())
 
-    def insert(request: "LinkRequest") -> None:
+    def insert(request: LinkRequest) -> None:
         replica = request.linker.replica
         if node := request.names.node(key):
             commands = inserting_front(replica, node, given)

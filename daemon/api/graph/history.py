@@ -318,7 +318,9 @@ async def get_diff(call: Call, query: DiffQuery) -> web.Response:
 
     def compare(reader: GraphReader) -> DiffDocument:
         old = _texts(reader, key, query.old)
-        return DiffDocument(*map(diff_parts, old, _texts(reader, key, query.new)))
+        return DiffDocument(
+            *map(diff_parts, old, _texts(reader, key, query.new), strict=True)
+        )
 
     return json_response(await call.service.read(compare))
 

@@ -181,7 +181,7 @@ async def get_meant(call: Call, query: MeantQuery) -> web.Response:
     """Return the node that a link in the text of a node means."""
     writer = call.service.reader.node(call.path["key"])
 
-    def find(names: "GraphNames") -> str | None:
+    def find(names: GraphNames) -> str | None:
         from daemon.formats.markdown.links import possible_links
         from daemon.notes.links.names import scope_of
         from daemon.notes.links.placeholders import only_stands
@@ -218,7 +218,7 @@ async def get_completions(call: Call, query: CompletionsQuery) -> web.Response:
     )
     others = [node for node in nodes if node.key != writer.key]
 
-    def find(names: "GraphNames") -> list[str | None]:
+    def find(names: GraphNames) -> list[str | None]:
         from daemon.notes.links.names import scope_of
 
         return [names.link_to(node, scope_of(writer)) for node in others]
@@ -248,7 +248,7 @@ async def get_completions(call: Call, query: CompletionsQuery) -> web.Response:
 
 
 async def _completions_elsewhere(
-    call: Call, vault: "VaultLinks", writer: Node, query: CompletionsQuery
+    call: Call, vault: VaultLinks, writer: Node, query: CompletionsQuery
 ) -> list[LinkCompletion]:
     found: list[LinkCompletion] = []
     spaces = {each.space for each in vault.parts} - {call.service.space}
@@ -302,7 +302,7 @@ async def get_backlinks(call: ScopedCall, query: BacklinksQuery) -> web.Response
     own = linking.pop(service.space, None)
     scope = call.holder.scope if isinstance(call.holder, Program) else EVERYTHING
 
-    def find(names: "GraphNames") -> list[NodeKey]:
+    def find(names: GraphNames) -> list[NodeKey]:
         from daemon.notes.moving.within_scope import is_hidden
 
         keys = {e for kind, e in names.graph.index.sources(node.key) if kind == "link"}
@@ -314,7 +314,7 @@ async def get_backlinks(call: ScopedCall, query: BacklinksQuery) -> web.Response
     later = [each for each in keys if each > after]
     following = encode_cursor(later[query.limit - 1]) if later[query.limit :] else None
 
-    def sentences(names: "GraphNames") -> list[tuple[Node, list[str] | None]]:
+    def sentences(names: GraphNames) -> list[tuple[Node, list[str] | None]]:
         from daemon.notes.link_tracking.mentions import first_mention
 
         nodes = filter(None, map(names.node, later[: query.limit]))
@@ -358,16 +358,16 @@ async def relabel(call: Call, body: LabelContent) -> web.Response:
     node = call.service.reader.node(call.path["key"])
     files, foreign = AttachmentsInThreads(call.service.files), await foreign_files(call)
 
-    def plan(names: "GraphNames") -> "NewLabel":
+    def plan(names: GraphNames) -> NewLabel:
         from daemon.notes.link_tracking.relabelling import NewLabel
 
         return NewLabel(names, names.node(node.key) or node, body.label, foreign)
 
-    def count(names: "GraphNames") -> RelabelDocument:
+    def count(names: GraphNames) -> RelabelDocument:
         new = plan(names)
         return RelabelDocument(new.texts(), new.moves_file)
 
-    def change(request: "LinkRequest") -> RelabelDocument:
+    def change(request: LinkRequest) -> RelabelDocument:
         new = plan(request.names)
         texts = new.give(request, files, with_links=body.links)
         return RelabelDocument(texts, new.moves_file)
@@ -392,7 +392,7 @@ async def post_unlink(call: Call, body: UnlinkContent) -> web.Response:
     writer = call.service.reader.node(call.path["key"])
     target = call.service.reader.node(check_key(body.to, "to")).key
 
-    def change(request: "LinkRequest") -> bool:
+    def change(request: LinkRequest) -> bool:
         from daemon.notes.link_tracking.mentions import unlink
 
         return unlink(request, request.names.node(writer.key) or writer, target)

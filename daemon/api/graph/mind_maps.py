@@ -180,7 +180,7 @@ async def post_conversion(call: Call, body: ConversionContent) -> web.Response:
     root = call.service.reader.node(call.path["key"])
     step = secrets.token_bytes(REQUEST_BYTES)
 
-    def convert(request: "LinkRequest") -> MapConversion:
+    def convert(request: LinkRequest) -> MapConversion:
         from daemon.notes.moving.map_conversion import MapAsNote  # slow to load
         from daemon.notes.moving.moving import apply_whole
 

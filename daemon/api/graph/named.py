@@ -146,7 +146,7 @@ async def _named(call: Call, key: str | None) -> web.Response:
     return json_response(await call.service.link_reader.read(find))
 
 
-def _found(names: "GraphNames", text: str, writer: Node | None) -> NamedList:
+def _found(names: GraphNames, text: str, writer: Node | None) -> NamedList:
     # These load what only notes need.
     from daemon.formats.markdown.links import find, normal_tags
     from daemon.formats.markdown.notes import Pointers

@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 from functools import cache, partial
-from typing import Final, Literal, TypeAlias
+from typing import Final, Literal
 
 from aiohttp import web
 from msgspec.structs import replace
@@ -53,7 +53,7 @@ _ONE: Final = 10_000
 _MOST_SKIPPED: Final = 100_000
 _GROUP_PLACES: Final = 100_000_000
 """The cursor offset at which the hits among excluded files begin."""
-_Page: TypeAlias = tuple[list[shapes.SearchHit], bool]
+type _Page = tuple[list[shapes.SearchHit], bool]
 """A page of hits, and whether more follow."""
 _NEAREST: Final = 60
 """How many nodes the search by meaning contributes to a hybrid search, at least."""

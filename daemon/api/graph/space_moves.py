@@ -190,9 +190,7 @@ async def _trash_original(
     source.coordinator.check_now()  # it stores that
 
 
-def _source_beside(
-    vault: "VaultLinks", file: "PartFile", target: Service
-) -> str | None:
+def _source_beside(vault: VaultLinks, file: PartFile, target: Service) -> str | None:
     """Return the source name of `target`'s notes folder in the same vault as `file`, if
     it has one.
     """

@@ -118,7 +118,7 @@ def _add_placed(
     key: NodeKey,
     thought: shapes.ThoughtContent,
     create: Callable[..., None],
-    request: "LinkRequest",
+    request: LinkRequest,
 ) -> None:
     """Add a note and set its path, before a notes folder assigns it another."""
     from daemon.notes.moving.new_notes import NewNotePlace, placing  # slow to load

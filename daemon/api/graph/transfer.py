@@ -91,14 +91,14 @@ class ItemProblem(msgspec.Struct, frozen=True):
     problem: Problem
 
 
-def _load_format(name: str) -> "Format":
+def _load_format(name: str) -> Format:
     """Import the code of a format; it is slow, so call this in a thread."""
     from daemon.formats.formats import FORMATS
 
     return FORMATS[name]
 
 
-async def _reader(call: Call, query: ImportQuery, remarks: list[str]) -> "FormatReader":
+async def _reader(call: Call, query: ImportQuery, remarks: list[str]) -> FormatReader:
     """Return the parser for the format of the file being imported."""
     await asyncio.to_thread(_load_format, "markdown")
     from daemon.formats.code_pages import checked
@@ -192,7 +192,7 @@ async def _missing_content(files: Attachments, hashes: Collection[str]) -> list[
 
 
 def _plain_steps(
-    call: Call, file_format: "FormatReader", keep: KeepFile
+    call: Call, file_format: FormatReader, keep: KeepFile
 ) -> tuple[Callable[[Iterable[bytes]], Iterator[ImportStep]], set[str]]:
     """Return the step generator for a one-off import, which registers no source, and a
     set that collects its attachments' hashes. Call this in a thread.
@@ -213,7 +213,7 @@ def _plain_steps(
 
 
 async def _chunks(
-    call: Call, query: ImportQuery, report: "_Report"
+    call: Call, query: ImportQuery, report: _Report
 ) -> AsyncIterator[bytes]:
     if query.format == "markdown" and call.request.content_type == ZIP:
         notes = await read_zip(call.request, query)
@@ -229,7 +229,7 @@ def _is_parsed_by_client(call: Call, query: ImportQuery) -> bool:
 
 
 def _steps_of_lines(
-    reading: "SourceReading", chunks: Iterable[bytes]
+    reading: SourceReading, chunks: Iterable[bytes]
 ) -> Iterator[ImportStep]:
     from daemon.notes.imports import read_lines
 
@@ -268,7 +268,7 @@ class _Report(msgspec.Struct):
             Done(done=False, applied=self.applied, failed=self.failed + 1)
         )
 
-    async def finished(self, reading: "SourceReading | None") -> web.StreamResponse:
+    async def finished(self, reading: SourceReading | None) -> web.StreamResponse:
         """End the response after the whole input was imported."""
         if reading is not None and reading.other_table:
             name = reading.other_table
@@ -305,7 +305,7 @@ class _Report(msgspec.Struct):
         return await self.answer.end(done)
 
 
-def _reading(call: Call, query: ImportQuery) -> "SourceReading | None":
+def _reading(call: Call, query: ImportQuery) -> SourceReading | None:
     """Return the importer for the query's source; None for a one-off import without
     one.
     """

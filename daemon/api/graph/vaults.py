@@ -6,7 +6,7 @@ note parsers are slow to import, so they load only if a vault has a shared folde
 
 from collections.abc import Awaitable, Callable
 from pathlib import Path, PurePath
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from crdt.graph.origin import Origin
 from crdt.store.phones import Phone
@@ -20,8 +20,6 @@ if TYPE_CHECKING:
     from daemon.notes.link_tracking.vault_links import VaultLinks
     from daemon.notes.link_tracking.vault_moves import MovedFile
     from daemon.notes.links.source_names import ForeignFile
-
-Result = TypeVar("Result")
 
 
 def reached_spaces(call: ScopedCall) -> dict[str, ScopedService]:
@@ -86,7 +84,7 @@ def attachment_folder(call: ScopedCall, note: Origin) -> str:
     return ""
 
 
-def vault_links(call: ScopedCall) -> "VaultLinks | None":
+def vault_links(call: ScopedCall) -> VaultLinks | None:
     """Return a link resolver across spaces for the vaults of the request's space; None
     if none of them has a shared folder.
     """
@@ -106,7 +104,7 @@ def vault_links(call: ScopedCall) -> "VaultLinks | None":
     return VaultLinks(parts, readers)
 
 
-async def foreign_files(call: ScopedCall) -> "list[ForeignFile]":
+async def foreign_files(call: ScopedCall) -> list[ForeignFile]:
     """Return the files in shared folders that can affect links in a personal move.
 
     A shared space gets none: its links must keep their meaning for all members.
@@ -120,7 +118,7 @@ async def foreign_files(call: ScopedCall) -> "list[ForeignFile]":
     ]
 
 
-async def keeping_links(
+async def keeping_links[Result](
     call: ScopedCall, change: Callable[[], Awaitable[Result]]
 ) -> tuple[Result, int]:
     """Make a change that may move shared files, and let personal links follow them.
@@ -139,7 +137,7 @@ async def keeping_links(
 
 
 async def update_personal_links(
-    call: ScopedCall, vault: "VaultLinks", moves: "list[MovedFile]"
+    call: ScopedCall, vault: VaultLinks, moves: list[MovedFile]
 ) -> int:
     """Rewrite personal notes' links to moved files; return the number of
     changed nodes.

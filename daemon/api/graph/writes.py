@@ -2,7 +2,7 @@
 
 import hashlib
 from http import HTTPStatus
-from typing import Final, TypeAlias
+from typing import Final
 
 from crdt.graph.commands import (
     AnyCommand,
@@ -20,7 +20,7 @@ from fractality_client.messages import Message
 
 _IDEMPOTENCY_KEY: Final = "Idempotency-Key"
 _MAX_IDEMPOTENCY_KEY: Final = 255
-_Asked: TypeAlias = AnyCommand | EditTree | EditText
+type _Asked = AnyCommand | EditTree | EditText
 
 
 async def write(call: ScopedCall, command: _Asked) -> Outcome:

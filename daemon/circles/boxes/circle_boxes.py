@@ -111,10 +111,10 @@ class CircleBoxes:
                 await self._is_changed.wait()
                 self._is_changed.clear()
 
-    def _visitor(self, relay: CircleRelay) -> "RelayVisitor":
+    def _visitor(self, relay: CircleRelay) -> RelayVisitor:
         return RelayVisitor(relay, self._records, self._enter, self._use, self._stepped)
 
-    async def _visit(self, relay: CircleRelay, visitor: "RelayVisitor") -> None:
+    async def _visit(self, relay: CircleRelay, visitor: RelayVisitor) -> None:
         try:
             await visitor.keep_in_step(lambda: relay in self.relays)
         finally:

@@ -5,7 +5,7 @@ on every device. So members with different relays meet at the same ones.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Final, TypeAlias
+from typing import Final
 
 from crdt.circle_records.card import Card
 from crdt.confidential import Confidential
@@ -33,7 +33,7 @@ class CircleRelay(Confidential, frozen=True):
         return f"{self.address}{_SEPARATOR}{self.allowance.hex()}"
 
 
-KnownAllowances: TypeAlias = Mapping[RelayAddress, Sequence[bytes]]
+type KnownAllowances = Mapping[RelayAddress, Sequence[bytes]]
 """The relays of this person, with the allowances that they gave."""
 
 

@@ -7,7 +7,7 @@ items from a device. They are stored only by `CircleRecords.keep`, which validat
 import asyncio
 from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
-from typing import Final, TypeAlias
+from typing import Final
 
 from consensus.circle_sets.forms import FORMS
 from crdt.circle_records.box_keys import BoxKeys, SealedItem
@@ -18,7 +18,7 @@ from crdt.keys.crypto import device_id
 from daemon.circles.boxes.read_texts import ReadTexts
 from daemon.circles.records.records import CircleRecords
 
-ItemPlaces: TypeAlias = Mapping[bytes, tuple[ItemKind, bytes]]
+type ItemPlaces = Mapping[bytes, tuple[ItemKind, bytes]]
 """Maps a mailbox item's name to the kind and id of its record."""
 _FINAL: Final = {RejectionReason.SUPERSEDED, RejectionReason.BEYOND_BOUND}
 

@@ -11,7 +11,7 @@ from collections import defaultdict
 from collections.abc import AsyncIterator, Callable, Sequence
 from enum import IntEnum
 from itertools import product
-from typing import Final, Protocol, TypeAlias
+from typing import Final, Protocol
 
 from crdt.circle_records.box_keys import BoxKeys, SealedItem
 from crdt.errors import FractalityError, PeerError
@@ -45,7 +45,7 @@ class TicketItemKind(IntEnum):
     ANSWER = 65
 
 
-Answers: TypeAlias = AsyncIterator[tuple[int, bytes]]
+type Answers = AsyncIterator[tuple[int, bytes]]
 """The numbered chunks of an encrypted response to a join request."""
 
 

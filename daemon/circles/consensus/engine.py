@@ -22,7 +22,7 @@ import logging
 from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping, Sequence
 from concurrent.futures import Executor
 from contextlib import AsyncExitStack, contextmanager, suppress
-from typing import Final, TypeAlias, TypeVar
+from typing import Final
 
 import msgspec
 
@@ -39,12 +39,11 @@ from daemon.core.single_flight import SingleFlight
 from fractality_client import platform
 from transport.lifetime import RunningPart
 
-NearNode: TypeAlias = tuple[Contribution, int]
+type NearNode = tuple[Contribution, int]
 """A contribution, and its similarity in basis points."""
-EngineChange: TypeAlias = Callable[[Resonance], None]
+type EngineChange = Callable[[Resonance], None]
 """Applies one queued change to the engine's state."""
 logger = logging.getLogger(__name__)
-Answer = TypeVar("Answer")
 
 IDLE_SECONDS: Final = 600.0
 MAX_CHANGES: Final = 1_000
@@ -287,7 +286,9 @@ class CircleConsensus(RunningPart):
             self._drop_engine()
             raise
 
-    async def _run(self, work: Callable[..., Answer], *values: object) -> Answer:
+    async def _run[Answer](
+        self, work: Callable[..., Answer], *values: object
+    ) -> Answer:
         loop = asyncio.get_running_loop()
         return await loop.run_in_executor(self._threads, work, *values)
 

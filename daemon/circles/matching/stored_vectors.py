@@ -13,7 +13,7 @@ import logging
 from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
 from functools import partial
-from typing import Final, Generic, TypeVar
+from typing import Final
 
 from crdt.errors import StoreError
 from crdt.ids import CircleId, NodeKey
@@ -29,13 +29,12 @@ from daemon.circles.matching.text_vectors import TextVectors
 from daemon.circles.records.store import CircleStore
 
 logger = logging.getLogger(__name__)
-TextId = TypeVar("TextId", bound=Hashable)
 
 _AT_ONCE: Final = 100
 """The number of vectors per read or write; other work runs between batches."""
 
 
-class StoredVectors(Generic[TextId]):
+class StoredVectors[TextId: Hashable]:
     """The stored vectors of the person's notes, or of the posts of one circle."""
 
     def __init__(
@@ -163,7 +162,7 @@ def _of_search(
     return {by_hash[hashed]: vector for hashed, vector in found.items() if vector}
 
 
-def _recognised(
+def _recognised[TextId: Hashable](
     stored: Mapping[TextId, HashedVector], texts: Mapping[TextId, str]
 ) -> tuple[dict[TextId, str], dict[str, bytes]]:
     """Return the text of each stored vector by id (empty if outdated), and the vectors

@@ -60,7 +60,7 @@ class CircleDeps(msgspec.Struct, frozen=True):
     participation: ParticipationDeps
     threads: Executor
     """One thread, in which consensus is computed."""
-    changed: Callable[["Circle"], None]
+    changed: Callable[[Circle], None]
     """Called whenever something changes in a circle."""
 
 

@@ -10,7 +10,7 @@ Rules of this file:
 import asyncio
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -56,7 +56,7 @@ FEW_REPEATS: Final = 2
 STAGGER_SECONDS: Final = 0.3
 """How long to wait for an answer before the next address is asked as well."""
 
-PostToHost: TypeAlias = Callable[[Address, str, bytes], Awaitable[bytes]]
+type PostToHost = Callable[[Address, str, bytes], Awaitable[bytes]]
 """Sends a message to a handler at an address: `transport.dialing.endpoint.post`."""
 
 
@@ -132,7 +132,7 @@ async def join_circle(
 
 
 async def join_at_topic(
-    application: "Application", deps: JoinCircleDeps, *, waits: bool
+    application: Application, deps: JoinCircleDeps, *, waits: bool
 ) -> JoinedCircle:
     """Ask the inviter at the ticket's addresses and ntfy servers.
 

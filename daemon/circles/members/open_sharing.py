@@ -155,17 +155,17 @@ class OpenSharing(RunningPart):
         self._visits.hurry()
 
     @asynccontextmanager
-    async def connected(self) -> "AsyncIterator[OpenRelay]":
+    async def connected(self) -> AsyncIterator[OpenRelay]:
         """Connect to the relay. Raises `RelayError`, also inside the `with` block."""
         async with visiting(parse_relay_address(self.reader.address)) as relay:
             await self._open(relay)
             yield relay
 
-    async def bring_all(self, relay: "OpenRelay") -> None:
+    async def bring_all(self, relay: OpenRelay) -> None:
         """Upload all records that the relay lacks. Raises `RelayError`."""
         self._refused = sum([await self._bring(relay, each) for each in SHARED])
 
-    async def bring_roster(self, relay: "OpenRelay") -> None:
+    async def bring_roster(self, relay: OpenRelay) -> None:
         """Tell a relay of new members, if it reads the circle. Raises `RelayError`."""
         is_due = not (self.has_everything or self._deps.is_paused())
         if is_due and relay.public_key == self.reader.key:
@@ -196,7 +196,7 @@ class OpenSharing(RunningPart):
         quiet_ms = clocks.steady_ms() - self._active_ms
         return self._pace.rest(quiet_ms / 1000, clocks.dice)
 
-    async def _open(self, relay: "OpenRelay") -> None:
+    async def _open(self, relay: OpenRelay) -> None:
         """Register the circle at the relay, and store the receipt. A stored receipt
         lets a relay that lost the circle accept it again.
         """
@@ -208,7 +208,7 @@ class OpenSharing(RunningPart):
         if given and given != held:
             await store.write(lambda db: write_relay_receipt(db, circle, given))
 
-    async def _bring(self, relay: "OpenRelay", kind: ItemKind) -> int:
+    async def _bring(self, relay: OpenRelay, kind: ItemKind) -> int:
         """Upload the missing records of one kind; return how many the relay refuses."""
         records, known = self._records, self._compared.get(kind)
         own, statements = records.sets.sum(kind), relay.sums[ItemKind.STATEMENT]
@@ -370,7 +370,7 @@ def check_accepted(
 
 
 @asynccontextmanager
-async def visiting(address: RelayAddress) -> "AsyncIterator[OpenRelay]":
+async def visiting(address: RelayAddress) -> AsyncIterator[OpenRelay]:
     """Connect to a relay. Raises `RelayError`, also from within the `with` block."""
     await asyncio.to_thread(import_module, _SHARING)
     from transport.relay.sharing import visiting_open_relay

@@ -113,7 +113,7 @@ def keeping(
 
 
 async def _nearest_cells(
-    visit: "OpenRelay", root: "MapRoot", thought: Embedding
+    visit: OpenRelay, root: MapRoot, thought: Embedding
 ) -> list[int]:
     """Return the ids of the collective map's cells nearest to an embedding, fetching
     the tree of centroids one level at a time.
@@ -131,7 +131,7 @@ async def _nearest_cells(
     return search.nearest[0]
 
 
-def _cells_below(root: "MapRoot") -> int:
+def _cells_below(root: MapRoot) -> int:
     """Return a map's number of cells. A tree of several levels counts as larger than
     `SEARCHED`, so that a relay cannot pass it off as fully fetched.
     """
@@ -156,7 +156,7 @@ def _check_vectors(vectors: Iterable[bytes], thought: Embedding) -> None:
 
 
 @asynccontextmanager
-async def _visiting(relay: MapRelay) -> "AsyncIterator[OpenRelay]":
+async def _visiting(relay: MapRelay) -> AsyncIterator[OpenRelay]:
     try:
         async with visiting(relay.address) as visit:
             _check_key(relay, visit.public_key)

@@ -141,7 +141,7 @@ class GuestRound:
             except msgspec.DecodeError, UnicodeDecodeError:
                 raise RelayError(RelayFailure.MALFORMED) from None
 
-    async def votes(self) -> AsyncGenerator[list[tuple[GuestVote, bool]], None]:
+    async def votes(self) -> AsyncGenerator[list[tuple[GuestVote, bool]]]:
         """Yield pages of the guests' votes, each with whether its guest has a code."""
         async with self._visiting() as relay:
             async for page in founder_visit.fetch_votes(relay):
@@ -177,7 +177,7 @@ class GuestRound:
         return {id_: text for id_, text in by_id.items() if id_ not in accepted}
 
     @asynccontextmanager
-    async def _visiting(self) -> "AsyncIterator[OpenRelay]":
+    async def _visiting(self) -> AsyncIterator[OpenRelay]:
         """Connect to the relay as a founder, after uploading all missing records."""
         if self._circle.participation.is_paused:
             raise ConflictError(_PAUSED)

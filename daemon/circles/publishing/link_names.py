@@ -42,7 +42,7 @@ class LinkNames(msgspec.Struct, frozen=True):
         chosen = {**names, "": True} if is_on else {"": None}
         return {self._field(name): each for name, each in chosen.items()}
 
-    def after(self, names: Mapping[str, bool], *, send: bool | None) -> "LinkNames":
+    def after(self, names: Mapping[str, bool], *, send: bool | None) -> LinkNames:
         """Return the choices as they are once `changes` are stored."""
         return LinkNames(
             self.identity, {**self.fields, **self.changes(names, send=send)}

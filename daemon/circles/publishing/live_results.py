@@ -15,7 +15,7 @@ import asyncio
 import logging
 from collections.abc import Callable, Iterable
 from functools import partial
-from typing import Final, TypeAlias
+from typing import Final
 
 from crdt.circle_records.items import ItemKind, SetSum
 from crdt.errors import FractalityError
@@ -40,7 +40,7 @@ GATHER_SECONDS: Final = 1.0
 _REST: Final = 4
 """The pause between computations, as a multiple of the last one's duration."""
 
-Changes: TypeAlias = Iterable[ConsensusSummary | bytes]
+type Changes = Iterable[ConsensusSummary | bytes]
 
 
 class LiveResults:

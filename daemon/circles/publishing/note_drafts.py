@@ -10,7 +10,7 @@ import re
 from collections import Counter
 from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from functools import partial
-from typing import Final, Literal, TypeAlias
+from typing import Final, Literal
 
 import msgspec
 
@@ -43,9 +43,9 @@ from daemon.formats.markdown.links import (
 )
 from daemon.formats.markdown.visible_inline import VISIBLE_LINK
 
-ResolveLink: TypeAlias = Callable[[PostableNote, MarkdownLink], NodeKey | None]
+type ResolveLink = Callable[[PostableNote, MarkdownLink], NodeKey | None]
 """Returns the existing note to which a link in a note resolves."""
-UntickedReason: TypeAlias = Literal[
+type UntickedReason = Literal[
     "too_long",
     "not_one_line",
     "template",

@@ -8,7 +8,7 @@ import unicodedata
 from collections.abc import Callable, Container, Iterable, Iterator, Sequence
 from functools import partial
 from itertools import chain, dropwhile, pairwise
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -21,9 +21,9 @@ from daemon.formats.markdown.inline_spans import split_at_spans
 from daemon.formats.markdown.visible_inline import OMISSION, VISIBLE_LINK
 from daemon.formats.markdown.visible_text import VisibleBlock, line_markers
 
-_IsPrivate: TypeAlias = Callable[[str], bool]
+type _IsPrivate = Callable[[str], bool]
 """Whether the target of a link is no post, so that its name must not be shown."""
-MayName: TypeAlias = Callable[[str], bool]
+type MayName = Callable[[str], bool]
 """Whether the author sends the name of a note that is no post, as plain words."""
 
 USUAL_BYTES: Final = 700

@@ -16,7 +16,7 @@ from collections.abc import (
     Mapping,
     Sequence,
 )
-from typing import TYPE_CHECKING, Final, Protocol, TypeAlias, TypeVar
+from typing import TYPE_CHECKING, Final, Protocol
 
 import msgspec
 
@@ -68,8 +68,7 @@ from fractality_client.messages import Message
 if TYPE_CHECKING:
     from daemon.notes.links.names import GraphNames
 
-Answer = TypeVar("Answer")
-EmbedTitles: TypeAlias = Callable[
+type EmbedTitles = Callable[
     [Preset, Sequence[str], float], Awaitable[Sequence[Embedding]]
 ]
 """Embeds several texts with a preset's model; the batch form of `EmbedText`."""
@@ -84,7 +83,7 @@ _TWICE: Final = Message(
 class NamesReader(Protocol):
     """Runs link resolution queries in a dedicated thread."""
 
-    async def read(self, question: Callable[["GraphNames"], Answer]) -> Answer:
+    async def read[Answer](self, question: Callable[[GraphNames], Answer]) -> Answer:
         """Run `question` in the reader's thread, and return its result."""
 
 
@@ -159,7 +158,7 @@ class NotePosting:
         self._turn = asyncio.Lock()
         """Serialises posting: concurrent requests could together exceed the quota."""
 
-    async def read(
+    async def read[Answer](
         self, records: CircleRecords, question: Callable[[OwnPosts], Answer]
     ) -> Answer:
         """Run a query on this person's posts and notes, in another thread."""
@@ -171,7 +170,7 @@ class NotePosting:
         live = {each.contribution.reference for each in published}
         withdrawn = {each.slot for each in held} - live
 
-        def answer(names: "GraphNames") -> Answer:
+        def answer(names: GraphNames) -> Answer:
             notes = NoteReading(names)
             own = OwnPosts(
                 records.identity,

@@ -29,7 +29,7 @@ _PARENT_FIELDS: Final = ("up", "parent")
 class NoteReading:
     """Reads each note once, in the thread and the snapshot of `names`."""
 
-    def __init__(self, names: "GraphNames") -> None:
+    def __init__(self, names: GraphNames) -> None:
         self._names = names
         self._graph = names.graph
         self._notes: dict[NodeKey, PostableNote | None] = {}

@@ -1,7 +1,7 @@
 """Compares a person's posts in one circle with the notes that they were made from."""
 
 from collections.abc import Collection, Container, Mapping, Sequence
-from typing import Literal, TypeAlias
+from typing import Literal
 
 import msgspec
 
@@ -26,7 +26,7 @@ from daemon.circles.publishing.note_excerpts import MayName, no_names
 from daemon.circles.publishing.note_parts import PostablePart, PostSource
 from daemon.circles.publishing.note_reading import NoteReading
 
-PostChange: TypeAlias = Literal["title", "excerpt", "links", "whole"]
+type PostChange = Literal["title", "excerpt", "links", "whole"]
 
 
 class OwnPost(msgspec.Struct, frozen=True):

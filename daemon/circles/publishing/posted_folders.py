@@ -6,7 +6,7 @@ is found by the paths of its posted notes.
 
 from collections.abc import Container, Iterable, Iterator, Sequence
 from pathlib import PurePosixPath
-from typing import Final, Literal, TypeAlias
+from typing import Final, Literal
 
 import msgspec
 
@@ -19,7 +19,7 @@ from daemon.circles.publishing.note_drafts import against_note
 from daemon.circles.publishing.note_parts import PostSource
 from daemon.circles.publishing.own_posts import OwnPosts
 
-PostExtent: TypeAlias = Literal["title", "excerpt", "whole"]
+type PostExtent = Literal["title", "excerpt", "whole"]
 _MAX_NOTES: Final = 3_000
 """The most notes in a posted folder. More cannot be previewed, nor recorded in one
 command.

@@ -16,7 +16,7 @@ Rules of this file:
 
 import unicodedata
 from collections.abc import Awaitable, Callable
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -79,7 +79,7 @@ NO_MEANING: Final = Message(
     " with other posts",
 )
 
-EmbedText: TypeAlias = Callable[[Preset, str, float], Awaitable[Embedding]]
+type EmbedText = Callable[[Preset, str, float], Awaitable[Embedding]]
 """Embeds a text with the model of a preset, within a timeout in seconds.
 
 Raises an `EmbeddingError`.

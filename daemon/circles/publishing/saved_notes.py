@@ -14,7 +14,7 @@ import re
 from collections.abc import Iterable, Mapping, Sequence
 from functools import cached_property
 from itertools import chain
-from typing import Final, Literal, TypeAlias
+from typing import Final, Literal
 
 import msgspec
 
@@ -24,7 +24,7 @@ from daemon.circles.publishing.edited_excerpts import short_hash
 from daemon.formats.escaping import escaped_foreign
 from daemon.formats.markdown.foreign_markdown import inert_quote
 
-SavedKind: TypeAlias = Literal["post", "topic", "map"]
+type SavedKind = Literal["post", "topic", "map"]
 
 _START: Final = "<!-- Fractality offers the posts that are not listed here."
 _COMMENT: Final = re.compile(

@@ -5,7 +5,7 @@ publish is not sent to anybody.
 """
 
 import unicodedata
-from typing import Final, Literal, TypeAlias
+from typing import Final, Literal
 
 import msgspec
 
@@ -17,7 +17,7 @@ from daemon.circles.publishing.ledger import PublishedText
 from daemon.circles.publishing.publishing import EMBED_TIMEOUT_SECONDS, Publishing
 from daemon.embeddings.meaning import Embedding
 
-Wish: TypeAlias = bool | Literal["always"]
+type Wish = bool | Literal["always"]
 """Whether to publish: `False` never, `True` if it resonates enough, or always."""
 MOST_WISDOM: Final = 5
 """How many consensus nodes near a thought are returned."""

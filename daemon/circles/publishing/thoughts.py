@@ -9,7 +9,7 @@ import logging
 from collections import OrderedDict
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -30,7 +30,7 @@ TIMEOUT_SECONDS: Final = 120.0
 MOST_JOBS: Final = 1_000
 _JOB_BYTES: Final = 9
 
-Consider: TypeAlias = Callable[[], Awaitable[Considered]]
+type Consider = Callable[[], Awaitable[Considered]]
 """Compares a thought with a circle."""
 
 

@@ -6,7 +6,6 @@ recomputed when the result or a set changed.
 
 import asyncio
 from collections.abc import Mapping
-from typing import TypeAlias
 
 import msgspec
 
@@ -20,8 +19,8 @@ from crdt.ids import CircleId
 from daemon.circles.members.circle import Circle
 from daemon.circles.records.records import CircleRecords
 
-VotesOfResult: TypeAlias = Mapping[ConsensusKey, NodeVotes]
-_State: TypeAlias = tuple[object, ...]
+type VotesOfResult = Mapping[ConsensusKey, NodeVotes]
+type _State = tuple[object, ...]
 
 
 class Voting(msgspec.Struct):

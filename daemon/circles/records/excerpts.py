@@ -12,7 +12,7 @@ Specification: docs/protocol/excerpt.md and whole-note.md. Rules of this file:
 import asyncio
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from operator import attrgetter
-from typing import Final, TypeVar
+from typing import Final
 
 import msgspec
 
@@ -56,8 +56,6 @@ from crdt.store.circles.circle_items import (
 from crdt.store.database import Connection
 from daemon.circles.records.changes import RecordsChange
 from daemon.circles.records.store import CircleStore
-
-_Text = TypeVar("_Text", Excerpt, WholeNote)
 
 _AT_ONCE: Final = 500
 """How many texts are read at once; other requests are served in between."""
@@ -190,11 +188,11 @@ class StoredTexts:
                 stray.append(entry)
         return back, stray
 
-    async def _read(
-        self, posts: Iterable[bytes], kind: ItemKind, decode: Callable[[bytes], _Text]
-    ) -> list[_Text]:
+    async def _read[Text: (Excerpt, WholeNote)](
+        self, posts: Iterable[bytes], kind: ItemKind, decode: Callable[[bytes], Text]
+    ) -> list[Text]:
         identities = list(posts)
-        found: list[_Text] = []
+        found: list[Text] = []
         for start in range(0, len(identities), _AT_ONCE):
             some = identities[start : start + _AT_ONCE]
             found += await self._read_batch(some, kind, decode)
@@ -202,9 +200,9 @@ class StoredTexts:
         visible = self._sets.visible
         return [each for each in found if each.post in visible]
 
-    async def _read_batch(
-        self, posts: Sequence[bytes], kind: ItemKind, decode: Callable[[bytes], _Text]
-    ) -> list[_Text]:
+    async def _read_batch[Text: (Excerpt, WholeNote)](
+        self, posts: Sequence[bytes], kind: ItemKind, decode: Callable[[bytes], Text]
+    ) -> list[Text]:
         sets, circle = self._sets, self._identity.circle
         found = map(sets.maps[ItemKind.CONTRIBUTION].find, posts)
         standing = [each for each in found if each is not None]

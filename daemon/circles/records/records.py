@@ -26,7 +26,7 @@ from collections.abc import (
     Mapping,
     Sequence,
 )
-from typing import Final, TypeVar
+from typing import Final
 
 from msgspec.structs import replace
 
@@ -97,7 +97,6 @@ from transport.rate_limit import TokenBuckets
 
 logger = logging.getLogger(__name__)
 
-Taken = TypeVar("Taken")
 
 _AT_ONCE: Final = 500
 """The batch size for reading contributions; other requests run between batches."""
@@ -222,7 +221,7 @@ class CircleRecords:
             list(held if author is None else held.entries_of(author))
         )
 
-    async def read_contributions(
+    async def read_contributions[Taken](
         self, take: Callable[[Contribution], Taken]
     ) -> list[Taken]:
         """Return the result of `take` for each contribution, including retractions.
@@ -702,7 +701,7 @@ class CircleRecords:
     async def _contributions(self, places: Sequence[LwwEntry]) -> list[Contribution]:
         return await self._read_contributions(places, lambda each: each)
 
-    async def _read_contributions(
+    async def _read_contributions[Taken](
         self, places: Sequence[LwwEntry], take: Callable[[Contribution], Taken]
     ) -> list[Taken]:
         found: list[Taken] = []
@@ -717,7 +716,7 @@ class CircleRecords:
             listener(change)
 
 
-def _decoded(
+def _decoded[Taken](
     items: Sequence[Item], take: Callable[[Contribution], Taken]
 ) -> list[Taken]:
     return [

@@ -1,18 +1,16 @@
 """Lets circles read and write the store, beside the graph."""
 
 from collections.abc import Callable
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 from crdt.store.database import Connection
 from daemon.core.writer.owner import Owner
-
-Found = TypeVar("Found")
 
 
 class CircleStore(Protocol):
     """Reads and writes tables of circles. Both may raise a `StoreError`."""
 
-    async def read(self, read: Callable[[Connection], Found]) -> Found:
+    async def read[Found](self, read: Callable[[Connection], Found]) -> Found:
         """Run `read` on a database connection, and return its result."""
 
     async def write(self, write: Callable[[Connection], None]) -> None:
@@ -25,7 +23,7 @@ class OwnerStore:
     def __init__(self, owner: Owner) -> None:
         self._owner = owner
 
-    async def read(self, read: Callable[[Connection], Found]) -> Found:
+    async def read[Found](self, read: Callable[[Connection], Found]) -> Found:
         """Run `read` in the owner thread, and return its result."""
         return await self._owner.run(lambda replica: replica.read_store(read))
 

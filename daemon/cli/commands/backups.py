@@ -121,7 +121,7 @@ def restore(
     file: Path | None,
     name: str | None,
     is_check: bool,
-    key_source: "KeySource | None",
+    key_source: KeySource | None,
 ) -> None:
     """Create a new device from the backup FILE, in an empty home.
 
@@ -206,18 +206,18 @@ def _check(session: Session, file: Path) -> None:
         click.get_current_context().exit(Exit.FAILED)
 
 
-def _restored(found: "FoundAttachments", spaces: Sequence["RestoredSpace"]) -> Document:
+def _restored(found: FoundAttachments, spaces: Sequence[RestoredSpace]) -> Document:
     more = {"spaces": msgspec.to_builtins(spaces)} if spaces else {}
     return {"attachments": msgspec.to_builtins(found), **more}
 
 
-def _print_space(space: "RestoredSpace") -> None:
+def _print_space(space: RestoredSpace) -> None:
     state = space.fault or f"intact, {many(space.nodes, 'node')}"
     click.echo(f"\nShared space {safe_line(space.name)}: {state}.")
     print_attachments(space.attachments)
 
 
-def print_attachments(found: "FoundAttachments") -> None:
+def print_attachments(found: FoundAttachments) -> None:
     """Print the state of a backup's attachments."""
     if found.missing and not found.included:
         lacking = many(len(found.missing), "attachment")

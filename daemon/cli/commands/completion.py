@@ -4,7 +4,7 @@ import os
 import sys
 from collections.abc import Callable
 from contextlib import suppress
-from typing import Any, Final, Literal, TypeAlias, TypeVar
+from typing import Any, Final, Literal
 
 import click
 from click.shell_completion import CompletionItem, get_completion_class
@@ -22,8 +22,7 @@ _OFFERED: Final = 50
 LOOKED_UP: Final = 2
 """The number of keys to fetch to decide whether a prefix is unique."""
 
-_Command = TypeVar("_Command", bound=Callable[..., Any])
-Shell: TypeAlias = Literal["bash", "zsh", "fish"]
+type Shell = Literal["bash", "zsh", "fish"]
 _INSTALLING: Final[dict[Shell, str]] = {
     "bash": "fractality completion bash"
     " > ~/.local/share/bash-completion/completions/fractality",
@@ -179,13 +178,13 @@ UNAMBIGUOUS_KEY: Final = NodeKeyType(is_permanent=True)
 WHOLE_KEY: Final = WholeKeyType()
 
 
-def several_keys(
-    command: _Command,
+def several_keys[Command: Callable[..., Any]](
+    command: Command,
     *,
     are_required: bool = True,
     are_whole: bool = False,
     are_piped: bool = True,
-) -> _Command:
+) -> Command:
     """Add the argument `keys`, a list of node keys, to a command.
 
     `are_whole` forbids shortened keys, as for nodes in the trash. With `are_piped`, `-`

@@ -62,7 +62,7 @@ def demo(session: Session, *, keep: bool, opens: bool = False) -> None:
         click.get_current_context().exit(Exit.FAILED)
 
 
-def _show(address: str, town: "Town") -> None:
+def _show(address: str, town: Town) -> None:
     """Open the demo's web app; wait for Ctrl-C unless its daemons outlive
     the command.
     """
@@ -108,7 +108,7 @@ def _ended_like_interrupted() -> Iterator[None]:
             signal.signal(number, handler)
 
 
-def _print_kept(town: "Town") -> None:
+def _print_kept(town: Town) -> None:
     click.echo("\nThe daemons are still running:")
     for device in town.devices:
         home = platform.quote(str(device.home))

@@ -6,7 +6,7 @@ for them.
 
 from collections.abc import Callable
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Final, Literal, TypeVar
+from typing import TYPE_CHECKING, Any, Final, Literal
 
 import click
 import msgspec
@@ -39,10 +39,7 @@ if TYPE_CHECKING:
     from daemon.system.system_service.manager import Scope
 
 
-_Command = TypeVar("_Command", bound=Callable[..., Any])
-
-
-def key_options(command: _Command) -> _Command:
+def key_options[Command: Callable[..., Any]](command: Command) -> Command:
     """Add the options that choose where the key of the store is kept."""
     choices = {
         "key-file": "Store the database key in a file in the home.",
@@ -71,7 +68,7 @@ _ANSWER_SECONDS: Final = 5.0
 @key_options
 @pass_session
 def init(
-    session: Session, *, name: str | None, yes: bool, key_source: "KeySource | None"
+    session: Session, *, name: str | None, yes: bool, key_source: KeySource | None
 ) -> None:
     """Create a new identity and its first device, and show the recovery phrase.
 
@@ -100,17 +97,17 @@ def init(
         raise
 
 
-def made_document(made: "InitResult") -> dict[str, Any]:
+def made_document(made: InitResult) -> dict[str, Any]:
     """Return a new device as JSON."""
     paused = {"paused": msgspec.to_builtins(made.paused)} if made.paused else {}
     return _fields(made) | paused
 
 
-def _fields(made: "InitResult") -> dict[str, Any]:
+def _fields(made: InitResult) -> dict[str, Any]:
     return {"person": made.person, "device": made.device, "key_source": made.key_source}
 
 
-def print_made(session: Session, made: "InitResult") -> None:
+def print_made(session: Session, made: InitResult) -> None:
     """Print a new device, how to start it, and what is paused."""
     fields = [*_fields(made).items(), ("home", str(session.home))]
     print_fields((name.replace("_", " "), safe_line(value)) for name, value in fields)
@@ -287,7 +284,7 @@ def recover(
     place: str,
     name: str | None,
     space: str | None,
-    key_source: "KeySource | None",
+    key_source: KeySource | None,
 ) -> None:
     """Create a new device in an empty home, using your recovery phrase.
 

@@ -135,7 +135,7 @@ def _embeddings(session: Session) -> dict[str, Any]:
     return embeddings
 
 
-def _download(wanted: "PublishedModel", home: Path) -> None:
+def _download(wanted: PublishedModel, home: Path) -> None:
     from consensus.embedding.model_download import download_model
     from consensus.embedding.model_folder import BESIDE_PROGRAM
     from daemon.core.home.machine_home import SYSTEM_HOME

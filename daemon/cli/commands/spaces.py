@@ -6,7 +6,7 @@ import time
 from collections.abc import Callable
 from http import HTTPStatus
 from pathlib import Path
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 from urllib.parse import quote
 
 import click
@@ -36,7 +36,6 @@ from daemon.client import Client, Document, ProblemError, node_path
 from fractality_client import platform
 from fractality_client.spaces import ListedSpace, chosen_space
 
-_Command = TypeVar("_Command", bound=Callable[..., Any])
 _SPACES: Final = "/v1/spaces"
 _JOINING: Final = "/v1/spaces/joining"
 _COLUMNS: Final = (
@@ -60,7 +59,7 @@ _relay_option = click.option(
 )
 
 
-def _device_option(command: _Command) -> _Command:
+def _device_option[Command: Callable[..., Any]](command: Command) -> Command:
     return click.option(
         "--device",
         metavar="NAME",

@@ -12,7 +12,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from functools import partial
 from http import HTTPStatus
 from pathlib import Path
-from typing import IO, Final, TypeAlias
+from typing import IO, Final
 
 import click
 import msgspec
@@ -34,7 +34,7 @@ from daemon.notes.imports.packing.folder import Notes, missing_in, unpack
 from fractality_client import platform
 from fractality_client.spaces import spaces_of_home
 
-_Query: TypeAlias = dict[str, str | bool]
+type _Query = dict[str, str | bool]
 _CHUNK_BYTES: Final = 64 * 1024
 _SENT_BYTES: Final = 128 * 1024
 _UNFINISHED: Final = ".unfinished"

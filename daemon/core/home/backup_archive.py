@@ -41,7 +41,7 @@ class ArchiveContents(msgspec.Struct, frozen=True):
     """The sealed keys of each shared space; none if it could not be backed up."""
     checksum: str = ""
 
-    def with_checksum(self) -> "ArchiveContents":
+    def with_checksum(self) -> ArchiveContents:
         """Return a copy with `checksum` filled in."""
         encoded = msgspec.json.encode(replace(self, checksum=""))
         return replace(self, checksum=hashlib.sha256(encoded).hexdigest())

@@ -1,16 +1,14 @@
 """Lists the paused parts of a restored or recovered device, with resume commands."""
 
 from collections.abc import Mapping
-from typing import Final, Literal, TypeAlias
+from typing import Final, Literal
 
 import msgspec
 
 from daemon.core.home.space_commands import with_space
 from fractality_client import platform
 
-PartKind: TypeAlias = Literal[
-    "sync", "shared_folder", "notes_folder", "backup_schedule"
-]
+type PartKind = Literal["sync", "shared_folder", "notes_folder", "backup_schedule"]
 _COMMANDS: Final[Mapping[PartKind, str]] = {
     "sync": "fractality sync --resume",
     "shared_folder": "fractality relay add",
@@ -30,7 +28,7 @@ class PausedPart(msgspec.Struct, frozen=True):
     command: str
     """The command that resumes it."""
 
-    def in_space(self, space: str | None) -> "PausedPart":
+    def in_space(self, space: str | None) -> PausedPart:
         """Return a copy whose command targets the shared space `space`, if given."""
         return PausedPart(self.kind, self.path, with_space(self.command, space))
 

@@ -240,7 +240,7 @@ def paused_parts(restored: Connection) -> list[PausedPart]:
 
 
 def write_converted(
-    legacy: "LegacyStore", folder: Path, key: bytes, identity: Identity
+    legacy: LegacyStore, folder: Path, key: bytes, identity: Identity
 ) -> None:
     """Convert a legacy store into a store of the current format in `folder`."""
     from crdt.replica.migrations.upgrading import convert_legacy

@@ -3,7 +3,6 @@
 import asyncio
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
-from typing import TypeVar
 
 import msgspec
 
@@ -11,8 +10,6 @@ from crdt.graph.commands import Executable
 from crdt.read_model.graph_reader import GraphReader
 from crdt.replica.commands.outcome import Outcome
 from daemon.core.writer.owner import Owner
-
-Answer = TypeVar("Answer")
 
 
 class Graph(msgspec.Struct, frozen=True):
@@ -27,7 +24,7 @@ class Graph(msgspec.Struct, frozen=True):
         """Carry out a command durably."""
         return await self.owner.write(command)
 
-    async def read(self, query: Callable[[GraphReader], Answer], /) -> Answer:
+    async def read[Answer](self, query: Callable[[GraphReader], Answer], /) -> Answer:
         """Run a query in the reader's thread."""
         loop = asyncio.get_running_loop()
         return await loop.run_in_executor(self.threads, query, self.reader)

@@ -4,14 +4,13 @@ See `crdt.graph.opaque_keys`. Responses have the note's real key.
 """
 
 from collections.abc import Callable
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 import msgspec
 
 from crdt.graph.opaque_keys import opaque_key
 from crdt.index.graph_index import GHOST, VISIBLE, GraphIndex
 
-Given = TypeVar("Given")
 _KEY_FIELDS: Final = frozenset(
     {"key", "keys", "from", "to", "parent", "into", "root", "node", "beside"}
 )
@@ -25,7 +24,7 @@ def real_key(index: GraphIndex, key: str) -> str:
     return key if index.states[index.keys.number(opaque)] == GHOST else opaque
 
 
-def with_real_keys(given: Given, resolve: Callable[[str], str]) -> Given:
+def with_real_keys[Given](given: Given, resolve: Callable[[str], str]) -> Given:
     """Return a query, body or command in which each key is resolved."""
     if not isinstance(given, msgspec.Struct):
         return given

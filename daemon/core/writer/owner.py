@@ -24,7 +24,7 @@ from collections.abc import Callable, Sequence
 from concurrent.futures import Future
 from functools import partial
 from types import TracebackType
-from typing import Any, Final, Self, TypeAlias, TypeVar
+from typing import Any, Final, Self
 
 import msgspec
 from msgspec.structs import replace
@@ -39,7 +39,6 @@ from daemon.core.writer.upkeep import Upkeep
 from fractality_client.messages import Message
 
 logger = logging.getLogger(__name__)
-Result = TypeVar("Result")
 
 MAX_WAITING: Final = 1024
 MAX_GROUP: Final = 2_000
@@ -62,17 +61,17 @@ _RETIRED: Final = Message(
 
 class _Writes(msgspec.Struct):
     commands: Sequence[Executable]
-    done: "asyncio.Future[Sequence[Outcome | RefusedError]]"
+    done: asyncio.Future[Sequence[Outcome | RefusedError]]
 
 
 class _Task(msgspec.Struct):
     run: Callable[[Replica], Any]
-    done: "asyncio.Future[Any]"
+    done: asyncio.Future[Any]
 
 
-_Work: TypeAlias = _Writes | _Task | None
+type _Work = _Writes | _Task | None
 """None asks the thread to end."""
-_Answer: TypeAlias = tuple["asyncio.Future[Any]", Any, BaseException | None]
+type _Answer = tuple["asyncio.Future[Any]", Any, BaseException | None]
 """The future that a caller awaits, and the result or the error to set on it."""
 
 
@@ -174,7 +173,7 @@ class Owner:
         """Whether there was a recent write, so long work should yield to writers."""
         return self._monotonic_ms() - self._last_write_ms < _LATELY_MS
 
-    async def run(self, task: Callable[[Replica], Result]) -> Result:
+    async def run[Result](self, task: Callable[[Replica], Result]) -> Result:
         """Run `task` in the owner's thread and return its result."""
         done: asyncio.Future[Result] = self._loop.create_future()
         return await self._hand_over(_Task(task, done), done)
@@ -217,7 +216,9 @@ class Owner:
         """Wait until the thread ends, which it does by itself only after a fault."""
         await self._ended.wait()
 
-    async def _hand_over(self, work: _Work, done: "asyncio.Future[Result]") -> Result:
+    async def _hand_over[Result](
+        self, work: _Work, done: asyncio.Future[Result]
+    ) -> Result:
         async with self._room:
             if not self._thread.is_alive():
                 raise StoreError(_CLOSED)

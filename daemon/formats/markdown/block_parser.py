@@ -22,7 +22,7 @@ can stand for them, and the parser takes time for each one."""
 
 def parse_blocks(
     text: str,
-    take: "Callable[[list[Token]], None]",
+    take: Callable[[list[Token]], None],
     *,
     has_indented_code: bool,
     with_prose: bool = False,
@@ -38,7 +38,7 @@ def parse_blocks(
 
 
 @cache
-def _parser(*, has_indented_code: bool) -> "MarkdownIt":
+def _parser(*, has_indented_code: bool) -> MarkdownIt:
     from markdown_it import MarkdownIt  # slow, and a start does not need it
 
     parser = MarkdownIt("commonmark", {"maxNesting": _MAX_NESTING})
@@ -52,7 +52,7 @@ def _parser(*, has_indented_code: bool) -> "MarkdownIt":
     return parser
 
 
-def _between(state: "StateBlock", _line: int, _end: int, silent: bool) -> bool:  # noqa: FBT001
+def _between(state: StateBlock, _line: int, _end: int, silent: bool) -> bool:  # noqa: FBT001
     """Flush the tokens before each block: a million of them would need a gigabyte.
 
     It also ends a quote at the first line without `>`. Else each quote would look at
@@ -64,7 +64,7 @@ def _between(state: "StateBlock", _line: int, _end: int, silent: bool) -> bool: 
     return silent
 
 
-def _formula(state: "StateBlock", line: int, end: int, silent: bool) -> bool:  # noqa: FBT001
+def _formula(state: StateBlock, line: int, end: int, silent: bool) -> bool:  # noqa: FBT001
     """Skip a `$$` formula block; as with a fence, the closing mark may be missing."""
 
     def text(at: int) -> str:

@@ -41,7 +41,7 @@ def inert_quote(text: str) -> str:
     """Return Markdown as a quote in which no link, tag or command works."""
     lines, blocks = text.split("\n"), list["Token"]()
 
-    def take(tokens: "list[Token]") -> None:
+    def take(tokens: list[Token]) -> None:
         blocks.extend(each for each in tokens if each.type == "fence")
 
     parse_blocks(text, take, has_indented_code=True, with_prose=True)
@@ -67,7 +67,7 @@ def _prose(text: str) -> str:
     return _ACTIVE_SIGN.sub(rf"\g<0>{WORD_JOINER}", "".join(parts))
 
 
-def _fenced(block: "Token") -> str:
+def _fenced(block: Token) -> str:
     code = _ACTIVE_IN_CODE.sub(rf"\g<0>{WORD_JOINER}", block.content.rstrip("\n"))
     fence = "`" * max(3, 1 + max(map(len, re.findall("`+", code)), default=0))
     language = block.info.strip().lower()

@@ -11,7 +11,7 @@ from bisect import insort
 from collections.abc import Iterable
 from datetime import date
 from operator import itemgetter
-from typing import Final, TypeAlias, TypeVar
+from typing import Final
 
 from crdt.ids import NodeKey
 from crdt.properties.days import read_day
@@ -25,10 +25,8 @@ _MAX_NAMESAKES: Final = 256
 """Most files of one name that are compared for each link, against quadratic time. The
 one at the exact path and the one in the same folder are always found."""
 
-_File: TypeAlias = tuple[str, NodeKey]
+type _File = tuple[str, NodeKey]
 """The path as it is spelled, and the key."""
-_Name = TypeVar("_Name")
-_Entry = TypeVar("_Entry")
 
 
 class NoteIndex:
@@ -183,7 +181,9 @@ def _aliases(names: Iterable[str]) -> set[str]:
     return {_folded(name.strip()) for name in names}
 
 
-def _remove(lists: dict[_Name, list[_Entry]], name: _Name, entry: _Entry) -> None:
+def _remove[Name, Entry](
+    lists: dict[Name, list[Entry]], name: Name, entry: Entry
+) -> None:
     lists[name].remove(entry)
     if not lists[name]:
         del lists[name]

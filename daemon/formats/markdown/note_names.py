@@ -52,7 +52,7 @@ class NoteNames:
         link = name if self._names[folded(name)] == 1 and key in self._paths else path
         return link if key in self.resolve_all(wiki_links(f"[[{link}]]"), "") else None
 
-    def resolve_all(self, links: Iterable[MarkdownLink], path: str) -> "ResolvedLinks":
+    def resolve_all(self, links: Iterable[MarkdownLink], path: str) -> ResolvedLinks:
         """Resolve the links of the note at `path`."""
         found = ResolvedLinks(self._index, links, path)
         found.keys = {self._keys[path] for path in found.keys}

@@ -80,7 +80,7 @@ class NoteText(msgspec.Struct, frozen=True):
         """The text that an editor shows: the body without any front matter."""
         return self.body if self.fault is None else front_matter.split(self.body)[1]
 
-    def with_fault(self, fault: str) -> "NoteText":
+    def with_fault(self, fault: str) -> NoteText:
         """Return a copy that keeps the front matter in the body, because of `fault`."""
         form = msgspec.structs.replace(self.form, front="")
         return NoteText(self.fields, self.form.front + self.body, form, fault)

@@ -4,12 +4,10 @@ import hashlib
 import threading
 from collections import OrderedDict
 from collections.abc import Callable, Hashable
-from typing import Any, Final, Generic, TypeVar
-
-Parsed = TypeVar("Parsed")
+from typing import Any, Final
 
 
-class ParseCache(Generic[Parsed]):
+class ParseCache[Parsed]:
     """A least recently used cache for any thread. Its keys are hashes of texts."""
 
     def __init__(self, capacity: int, size_of: Callable[[Parsed], int]) -> None:

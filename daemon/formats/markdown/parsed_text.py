@@ -8,7 +8,7 @@ The last block of a chunk may go on, so the next chunk begins with it.
 import re
 from collections.abc import Hashable, Sequence
 from functools import partial
-from typing import TYPE_CHECKING, Final, TypeAlias
+from typing import TYPE_CHECKING, Final
 from zlib import crc32
 
 import msgspec
@@ -66,7 +66,7 @@ class ParsedText(msgspec.Struct):
         return first.level == 1 and bool(first.name)
 
 
-KnownChunks: TypeAlias = dict[tuple[str, Hashable], ParsedText]
+type KnownChunks = dict[tuple[str, Hashable], ParsedText]
 """A caller's own cache of parsed chunks, without a size limit."""
 
 
@@ -126,7 +126,7 @@ def _parsed_chunk(
     return reader.parsed
 
 
-def _is_open_fence(token: "Token", span: Sequence[int]) -> bool:
+def _is_open_fence(token: Token, span: Sequence[int]) -> bool:
     """Whether a fence has only one line besides its content."""
     return token.type == "fence" and token.content.count("\n") == span[1] - span[0] - 1
 
@@ -142,7 +142,7 @@ class _ChunkReader:
         self._code: set[int] = set()
         self._ends_in_open_fence = False
 
-    def take(self, tokens: "list[Token]") -> None:
+    def take(self, tokens: list[Token]) -> None:
         for at, token in enumerate(tokens):
             if token.map is None:
                 continue
@@ -157,7 +157,7 @@ class _ChunkReader:
             elif token.type == "inline":
                 self._take_text(tokens[at - 1], token.content)
 
-    def _take_text(self, opening: "Token", text: str) -> None:
+    def _take_text(self, opening: Token, text: str) -> None:
         if opening.type != "heading_open":
             self._passages.add_paragraph(text)
             return

@@ -68,7 +68,7 @@ class Passages(msgspec.Struct):
                 at += 1
         self.texts.append("\n".join(lines[at:]))
 
-    def extend(self, following: "Passages") -> None:
+    def extend(self, following: Passages) -> None:
         """Add the passages of the text that follows."""
         self.texts += following.texts
         self.heading = self.heading or following.heading

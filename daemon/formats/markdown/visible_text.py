@@ -12,7 +12,7 @@ Rules of this file:
 import re
 from collections.abc import Iterator, Sequence
 from itertools import accumulate, groupby, pairwise
-from typing import TYPE_CHECKING, Final, Literal, TypeAlias
+from typing import TYPE_CHECKING, Final, Literal
 
 import msgspec
 
@@ -32,7 +32,7 @@ from daemon.formats.markdown.visible_inline import (
 if TYPE_CHECKING:
     from markdown_it.token import Token
 
-_Kind: TypeAlias = Literal["text", "table", "code", "rule"]
+type _Kind = Literal["text", "table", "code", "rule"]
 
 _MAX_PARSES: Final = 8
 _SPARE_CHARACTERS: Final = 300_000
@@ -120,7 +120,7 @@ def _passages(text: str) -> list[_Passage]:
     starts = [0, *accumulate(len(each) + 1 for each in text.split("\n"))]
     found = {0: _Passage(0)}
 
-    def take(tokens: "list[Token]") -> None:
+    def take(tokens: list[Token]) -> None:
         for token in (each for each in tokens if each.map and each.type != "inline"):
             first, end = (min(starts[at], len(text)) for at in token.map or ())
             if token.type == "fence":

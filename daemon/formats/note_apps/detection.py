@@ -9,7 +9,7 @@ The files come as a stream, in any order. Rules:
 
 import posixpath
 from collections.abc import Collection, Iterable, Iterator
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -41,7 +41,7 @@ from daemon.formats.records import KeepFile, KnownNotes, RecordFailure
 from daemon.formats.tar import ArchivedFile, StreamedFile
 from fractality_client.messages import Message, message_of
 
-ImportedFile: TypeAlias = ArchivedFile | StreamedFile | KeptFile | RecordFailure
+type ImportedFile = ArchivedFile | StreamedFile | KeptFile | RecordFailure
 ENEX: Final = ".enex"
 _PAGES: Final = (".html", ".htm", ".xhtml")
 _TEXT: Final = ".txt"

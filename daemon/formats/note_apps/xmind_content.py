@@ -32,8 +32,8 @@ class _Span(msgspec.Struct, gc=False):
     href: str = ""
     image: str = ""
     style: dict[str, Any] = {}
-    spans: "tuple[_Span, ...]" = ()
-    paragraphs: "tuple[_Span, ...]" = ()
+    spans: tuple[_Span, ...] = ()
+    paragraphs: tuple[_Span, ...] = ()
 
     def html(self) -> str:
         """Return the span as HTML."""
@@ -92,8 +92,8 @@ class XmindTopic(msgspec.Struct, gc=False):
     labels: tuple[str, ...] | str | None = None
     markers: tuple[_Part, ...] | None = None
     comments: tuple[_Part, ...] | None = None
-    boundaries: "tuple[XmindLine, ...] | None" = None
-    children: "dict[str, list[XmindTopic]] | None" = None
+    boundaries: tuple[XmindLine, ...] | None = None
+    children: dict[str, list[XmindTopic]] | None = None
     """By their kind: `attached`, `detached`, `summary` or `callout`."""
     timestamp: int | str | None = None
     extensions: tuple[_Extension, ...] | None = None

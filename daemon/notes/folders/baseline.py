@@ -7,7 +7,6 @@ one on this disk, which differs if that name is taken or not allowed here.
 
 from collections import Counter
 from collections.abc import Iterable
-from typing import Generic, TypeVar
 
 from crdt.ids import NodeKey
 from crdt.store.sources.notes_folders import BaselineEntry, FileMark
@@ -19,23 +18,21 @@ from daemon.notes.folders.note_paths import (
     marked_path,
 )
 
-_Value = TypeVar("_Value")
 
-
-class KeysByValue(Generic[_Value]):
+class KeysByValue[Value]:
     """Maps a value to node keys. Most values have one key, so tuples save memory."""
 
     def __init__(self) -> None:
-        self._keys: dict[_Value, tuple[NodeKey, ...]] = {}
+        self._keys: dict[Value, tuple[NodeKey, ...]] = {}
 
-    def __getitem__(self, value: _Value) -> tuple[NodeKey, ...]:
+    def __getitem__(self, value: Value) -> tuple[NodeKey, ...]:
         """Return the nodes that have a value."""
         return self._keys.get(value, ())
 
-    def add(self, value: _Value, key: NodeKey) -> None:
+    def add(self, value: Value, key: NodeKey) -> None:
         self._keys[value] = (*self[value], key)
 
-    def remove(self, value: _Value, key: NodeKey) -> None:
+    def remove(self, value: Value, key: NodeKey) -> None:
         if others := tuple(e for e in self._keys.pop(value, ()) if e != key):
             self._keys[value] = others
 

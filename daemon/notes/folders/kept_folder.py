@@ -4,7 +4,7 @@ import queue
 import threading
 from collections.abc import Callable, Collection
 from pathlib import Path
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -18,7 +18,7 @@ from daemon.notes.folders.disk.errors import NOT_FOLLOWED
 from daemon.notes.folders.disk.ignored_files import OtherRecords
 from daemon.notes.folders.editor_paths import NO_EDITOR_FILES, EditorChoice
 from daemon.notes.folders.graph.folder_graph import FolderGraph
-from daemon.notes.folders.in_owner import Answer, InOwner
+from daemon.notes.folders.in_owner import InOwner
 from daemon.notes.folders.kinds.file_bytes import FileBytes
 from daemon.notes.folders.ledger.ledger import FolderLedger
 from daemon.notes.folders.ledger.ledger_file import LedgerFile
@@ -29,7 +29,7 @@ from daemon.notes.folders.watching import Watcher
 from daemon.notes.foreign_files import CONFLICT_COPY, is_conflict_copy
 from daemon.notes.links.linker import GetLinker
 
-_Jobs: TypeAlias = queue.SimpleQueue[Callable[[], None] | None]
+_Jobs = queue.SimpleQueue[Callable[[], None] | None]
 _END_SECONDS: Final = 3.0
 _NOTICES: Final = CONFLICT_COPY, NOT_FOLLOWED
 """The reasons to leave a path out that no amount of syncing ends."""
@@ -121,7 +121,7 @@ def kept_folder(
     """
     progress = Activity()
 
-    def counted(task: Callable[[Replica], Answer]) -> Answer:
+    def counted[Answer](task: Callable[[Replica], Answer]) -> Answer:
         progress.advance()
         return in_owner(task)
 

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from enum import Enum, auto
 from functools import partial
-from typing import Final, TypeAlias
+from typing import Final
 
 from msgspec.structs import replace
 
@@ -60,9 +60,9 @@ class KeptSave(Enum):
     """A note of its own: the successor is gone, or was moved back."""
 
 
-SaveOutcome: TypeAlias = KeptSave | str
+type SaveOutcome = KeptSave | str
 """A text is the path of the successor that has got the save."""
-ForwardSave: TypeAlias = Callable[[Node, Sequence[bytes], bytes], SaveOutcome]
+type ForwardSave = Callable[[Node, Sequence[bytes], bytes], SaveOutcome]
 """Takes a moved node, the contents that its file had from the newest, and the save.
 
 Without contents, the base of the save is unknown, and it is not merged.

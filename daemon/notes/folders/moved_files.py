@@ -4,7 +4,7 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 from posixpath import basename
-from typing import Final, Generic, Protocol, TypeGuard, TypeVar
+from typing import Final, Protocol, TypeGuard
 
 import msgspec
 from msgspec.structs import replace
@@ -40,7 +40,6 @@ from daemon.notes.folders.reconcile.states import Absence, FolderNodes, Scanned
 from daemon.notes.folders.renamed_files import RenamedFiles
 from daemon.sync.store_and_forward.disk import FolderFaultError
 
-_File = TypeVar("_File", bound=str | int | FileMark)
 _RECENT_MS: Final = 60_000
 
 
@@ -82,22 +81,22 @@ class OtherSpaces(Protocol):
         """
 
 
-class RecentFiles(Generic[_File]):
+class RecentFiles[File: str | int | FileMark]:
     """The paths, inodes or marks that were added within the last minute."""
 
     def __init__(self, awake_ms: Callable[[], int]) -> None:
         self._awake_ms = awake_ms
-        self._batches: list[tuple[int, list[_File]]] = []
+        self._batches: list[tuple[int, list[File]]] = []
 
-    def add(self, files: Iterable[_File]) -> None:
+    def add(self, files: Iterable[File]) -> None:
         new = [*files]
         self._batches = self._recent() + [(self._awake_ms(), new)] * bool(new)
 
-    def all(self) -> set[_File]:
+    def all(self) -> set[File]:
         """Return the paths, inodes or marks. Any thread may call it."""
         return {each for _, files in self._recent() for each in files}
 
-    def _recent(self) -> list[tuple[int, list[_File]]]:
+    def _recent(self) -> list[tuple[int, list[File]]]:
         since_ms = self._awake_ms() - _RECENT_MS
         return [each for each in self._batches if each[0] > since_ms]
 

@@ -4,7 +4,7 @@ import asyncio
 from collections.abc import Callable, Coroutine, Iterator, Sequence
 from contextlib import contextmanager
 from functools import partial
-from typing import Any, Final, Protocol, TypeAlias, TypeVar
+from typing import Any, Final, Protocol
 
 from crdt.errors import StoreError
 from crdt.graph.moves import PERSONAL
@@ -19,11 +19,10 @@ from daemon.notes.folders.moved_files import Neighbour
 from fractality_client.messages import Message
 
 _CLOSED: Final = Message("space.store_failed", "Its store has failed.")
-ForwardInLoop: TypeAlias = Callable[
+type ForwardInLoop = Callable[
     [str, Node, Sequence[bytes], bytes], Coroutine[Any, Any, SaveOutcome]
 ]
 """`OtherSpaces.forward_save` in the event loop. It first takes the node's space."""
-_Answer = TypeVar("_Answer")
 
 
 class _SpaceFolders(Protocol):
@@ -36,11 +35,11 @@ class _SpaceFolders(Protocol):
     def space(self) -> str | None: ...
 
     @property
-    def other_spaces(self) -> Callable[[], Sequence["_SpaceFolders"]]: ...
+    def other_spaces(self) -> Callable[[], Sequence[_SpaceFolders]]: ...
 
     def running(self) -> list[tuple[NotesFolder, KeptFolder | None]]: ...
 
-    def in_owner(self, task: Callable[[Replica], _Answer]) -> _Answer: ...
+    def in_owner[Answer](self, task: Callable[[Replica], Answer]) -> Answer: ...
 
 
 class NeighbourFolders:
@@ -96,6 +95,8 @@ def _settled(space: _SpaceFolders, path: str, kept: KeptFolder | None) -> set[st
     return {each.path for each in entries} - arrivals
 
 
-def _in_owner(space: _SpaceFolders, task: Callable[[Replica], _Answer]) -> _Answer:
+def _in_owner[Answer](
+    space: _SpaceFolders, task: Callable[[Replica], Answer]
+) -> Answer:
     with _closing():
         return space.in_owner(task)

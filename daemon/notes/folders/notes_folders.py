@@ -10,7 +10,7 @@ from collections.abc import AsyncIterator, Callable, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager, suppress
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Final, TypeVar
+from typing import TYPE_CHECKING, Final
 
 import msgspec
 from msgspec.structs import replace
@@ -66,7 +66,6 @@ if TYPE_CHECKING:
     from daemon.notes.folders.runner import Scan
     from daemon.notes.links.linker import GetLinker
 
-Answer = TypeVar("Answer")
 _MARK_BYTES: Final = 4
 _MAX_NAME: Final = 100
 _LOOK_SECONDS: Final = 0.01
@@ -80,8 +79,8 @@ class _Used(msgspec.Struct, eq=False):
 
     number: int
     folder: NotesFolder
-    kept: "KeptFolder | None" = None
-    scan: "Scan | None" = None
+    kept: KeptFolder | None = None
+    scan: Scan | None = None
     """The last requested scan."""
     progress: tuple[int, int] = (0, 0)
     """The progress counter at the last wait for a scan, and when it reached
@@ -98,9 +97,9 @@ class NotesFolders(RunningPart):
         owner: Owner,
         clocks: Clocks,
         files: AttachmentsInThreads,
-        get_linker: "GetLinker",
+        get_linker: GetLinker,
         *,
-        personal: "NotesFolders | None" = None,
+        personal: NotesFolders | None = None,
     ) -> None:
         """`home` may be the directory of a shared space, which needs `personal`."""
         self._personal = personal or self
@@ -156,7 +155,7 @@ class NotesFolders(RunningPart):
     def reports(self) -> list[NotesFolderReport]:
         return [report_of(each.folder, each.kept) for each in self._used.values()]
 
-    def running(self) -> "list[tuple[NotesFolder, KeptFolder | None]]":
+    def running(self) -> list[tuple[NotesFolder, KeptFolder | None]]:
         """Return each folder with its running sync, or None if it is paused."""
         return [(each.folder, each.kept) for each in [*self._used.values()]]
 
@@ -205,12 +204,12 @@ class NotesFolders(RunningPart):
         source: str | None,
         *,
         has_new_thoughts: bool,
-        others: "Sequence[NotesFolders]",
+        others: Sequence[NotesFolders],
         ignore: Sequence[str] = (),
         shares_existing: bool = False,
         editor: EditorChoice = NO_EDITOR_FILES,
         has_status_note: bool = False,
-        bases: "Sequence[BasedFile]" = (),
+        bases: Sequence[BasedFile] = (),
         is_paused: bool = False,
         deletes_missing: bool = False,
     ) -> NotesFolderReport:
@@ -327,7 +326,7 @@ class NotesFolders(RunningPart):
         return report_of(used.folder, used.kept)
 
     async def _store_marked(
-        self, folder: NotesFolder, space: str, bases: "Sequence[BasedFile]"
+        self, folder: NotesFolder, space: str, bases: Sequence[BasedFile]
     ) -> NotesFolderReport:
         """Write a shared folder's marker, then store the folder. After a crash in
         between, the vault reports the marked folder.
@@ -385,7 +384,7 @@ class NotesFolders(RunningPart):
         """Return a notes folder's row id in the store."""
         return self._used[path].number
 
-    def graph_of(self, path: str) -> "FolderGraph":
+    def graph_of(self, path: str) -> FolderGraph:
         """Return blocking access to a folder's nodes and baseline. Halt it first."""
         from daemon.notes.folders.graph.folder_graph import FolderGraph
 
@@ -395,7 +394,7 @@ class NotesFolders(RunningPart):
         )
 
     async def _store_new(
-        self, folder: NotesFolder, bases: "Sequence[BasedFile]"
+        self, folder: NotesFolder, bases: Sequence[BasedFile]
     ) -> NotesFolderReport:
         async with self._changing:
             self._check_new(folder.path)  # another request may have added it meanwhile
@@ -457,7 +456,7 @@ class NotesFolders(RunningPart):
             await _remove_status_note(used.folder)
 
     async def pause(
-        self, path: str, *, is_paused: bool, others: "Sequence[NotesFolders]"
+        self, path: str, *, is_paused: bool, others: Sequence[NotesFolders]
     ) -> NotesFolderReport:
         """Pause or resume a folder's sync; resuming also ends a wait for other devices.
         Raises `NotFoundError`.
@@ -581,7 +580,7 @@ class NotesFolders(RunningPart):
     async def _add_restored(
         self,
         folder: NotesFolder,
-        others: "Sequence[NotesFolders]",
+        others: Sequence[NotesFolders],
         *,
         is_paused: bool = False,
     ) -> NotesFolderReport:
@@ -669,7 +668,7 @@ class NotesFolders(RunningPart):
             is_outside=self._is_outside,
         )
 
-    def _ledger_file(self, folder: NotesFolder) -> "LedgerFile":
+    def _ledger_file(self, folder: NotesFolder) -> LedgerFile:
         """Find a folder's ledger on the disk. Members must not have its key."""
         from daemon.notes.folders.ledger.ledger_file import LedgerFile, ledger_path
 
@@ -703,7 +702,7 @@ class NotesFolders(RunningPart):
         if kept is not None:
             await asyncio.to_thread(kept.end)
 
-    def in_owner(self, task: Callable[[Replica], Answer]) -> Answer:
+    def in_owner[Answer](self, task: Callable[[Replica], Answer]) -> Answer:
         """Run a task in the owner thread, and block until it returns."""
         asked = asyncio.run_coroutine_threadsafe(self._owner.run(task), self._loop)
         return asked.result()

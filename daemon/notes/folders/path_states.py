@@ -8,7 +8,7 @@ import os
 from collections.abc import Mapping
 from contextlib import suppress
 from pathlib import Path
-from typing import Final, Literal, TypeAlias
+from typing import Final, Literal
 
 import msgspec
 from msgspec.structs import replace
@@ -27,7 +27,7 @@ from daemon.sync.store_and_forward.disk import FolderFaultError
 from fractality_client import platform
 from fractality_client.messages import Message, message_of
 
-StateName: TypeAlias = Literal["synced", "left_out", "attention", "missing", "outside"]
+type StateName = Literal["synced", "left_out", "attention", "missing", "outside"]
 
 _RENAME: Final = Message("path_state.rename.fix", "To sync it, give it another name.")
 _FIXES: Final[Mapping[SkipRule, str]] = {

@@ -202,8 +202,8 @@ class NotesFolderReport(msgspec.Struct, frozen=True):
 
 def scan_report(
     folder: NotesFolder,
-    kept: "KeptFolder | None",
-    scan: "Scan | None",
+    kept: KeptFolder | None,
+    scan: Scan | None,
     *,
     is_silent: bool,
 ) -> ScanReport:
@@ -232,7 +232,7 @@ def scan_report(
     return ScanReport(path, is_read=True)
 
 
-def report_of(folder: NotesFolder, kept: "KeptFolder | None") -> NotesFolderReport:
+def report_of(folder: NotesFolder, kept: KeptFolder | None) -> NotesFolderReport:
     """Return a folder's status; `kept` is its running sync, or None if it is paused."""
     cause, fix = _trouble(folder, kept)
     gone = None if kept is None else kept.runner.gone
@@ -286,7 +286,7 @@ def _pause(folder: NotesFolder) -> tuple[str, str]:
 
 
 def _trouble(
-    folder: NotesFolder, kept: "KeptFolder | None"
+    folder: NotesFolder, kept: KeptFolder | None
 ) -> tuple[str | None, str | None]:
     if kept is None:
         return _pause(folder)
@@ -320,13 +320,11 @@ def _trouble(
     return UNWATCHED if kept.watcher.is_refused else (None, None)
 
 
-def _erased(kept: "KeptFolder") -> list[str]:
+def _erased(kept: KeptFolder) -> list[str]:
     return sorted(path for path, why in kept.runner.left_out.items() if why == ERASED)
 
 
-def _question(
-    gone: "GoneFiles | None", erased: Sequence[str]
-) -> tuple[str, str] | None:
+def _question(gone: GoneFiles | None, erased: Sequence[str]) -> tuple[str, str] | None:
     if gone is not None and gone.is_in_graph:
         return (
             Message(

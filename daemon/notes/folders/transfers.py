@@ -9,7 +9,7 @@ from collections.abc import Callable, Hashable
 from concurrent.futures import Future
 from functools import partial
 from itertools import takewhile
-from typing import Any, Final, TypeAlias, TypeVar
+from typing import Any, Final
 
 import msgspec
 
@@ -30,8 +30,7 @@ from daemon.notes.folders.disk.errors import (
 from daemon.sync.store_and_forward.disk import FolderFault, FolderFaultError
 from fractality_client.messages import message_of
 
-_Result = TypeVar("_Result")
-Submit: TypeAlias = Callable[[Callable[[], None]], None]
+type Submit = Callable[[Callable[[], None]], None]
 _MANY_JOBS: Final = 20
 _BATCH: Final = 100
 _BATCH_MS: Final = 1_000
@@ -63,7 +62,7 @@ class Transfers:
         self.pending: dict[str, Transfer] = {}
         """The jobs that the cycle still waits for, by path, oldest first."""
 
-    def result(self, job: Transfer, work: Callable[[], _Result]) -> _Result:
+    def result[Result](self, job: Transfer, work: Callable[[], Result]) -> Result:
         """Return the result of `work`, starting it in the worker if necessary.
 
         Raises `TransferPendingError` until it has finished, and then any error of
@@ -72,7 +71,7 @@ class Transfers:
         if job not in self._jobs and job.path not in self.pending:
             self._jobs[job] = Future()
             self._submit(partial(_run, self._jobs[job], work))
-        future: Future[_Result] | None = self._jobs.get(job)
+        future: Future[Result] | None = self._jobs.get(job)
         if future is None or not future.done():
             self.pending.setdefault(job.path, job)
             raise TransferPendingError
@@ -106,7 +105,7 @@ class Transfers:
             self._discard(future.result())
 
 
-def _run(future: Future[_Result], work: Callable[[], _Result]) -> None:
+def _run[Result](future: Future[Result], work: Callable[[], Result]) -> None:
     if future.set_running_or_notify_cancel():
         try:
             future.set_result(work())

@@ -57,15 +57,15 @@ class TakenNote(msgspec.Struct, frozen=True):
     """Problems with parts of the note, to report to the person."""
     pointers: notes.Pointers | None = None
 
-    def edited_from(self, base: bytes, *, is_stale: bool) -> "TakenNote":
+    def edited_from(self, base: bytes, *, is_stale: bool) -> TakenNote:
         """Return a copy for a file edited from `base` while its node also changed."""
         return self._with(base_front=notes.text_of(base).front, is_stale=is_stale)
 
-    def as_new(self) -> "TakenNote":
+    def as_new(self) -> TakenNote:
         """Return a copy that treats the file as new, although its node may exist."""
         return self._with(is_new=True)
 
-    def _with(self, **changes: object) -> "TakenNote":
+    def _with(self, **changes: object) -> TakenNote:
         commands = [
             replace(each, **changes) if isinstance(each, TakeItem) else each
             for each in self.commands

@@ -3,7 +3,6 @@
 from collections import Counter
 from collections.abc import Callable, Collection, Iterator
 from functools import cached_property
-from typing import TypeAlias
 
 from msgspec.structs import replace
 
@@ -19,7 +18,7 @@ from daemon.formats.markdown.note_paths import describes_file
 from daemon.formats.markdown.notes import LINK, TAGGED
 from daemon.formats.records import ExportedNode, Omission
 
-OpenFile: TypeAlias = Callable[[Node], tuple[int, Iterator[bytes]] | None]
+type OpenFile = Callable[[Node], tuple[int, Iterator[bytes]] | None]
 """Returns the size and bytes of a node's attachment; see `ExportedGraph.attachment`."""
 
 

@@ -15,7 +15,7 @@ from collections.abc import (
     Iterator,
     Sequence,
 )
-from typing import TYPE_CHECKING, Final, TypeAlias
+from typing import TYPE_CHECKING, Final
 
 import msgspec
 
@@ -99,7 +99,7 @@ class ImportProgress(msgspec.Struct, frozen=True):
     effects: Sequence[ItemEffect] = ()
 
 
-ImportStep: TypeAlias = Callable[[Replica], ImportProgress]
+type ImportStep = Callable[[Replica], ImportProgress]
 """A part of an import, which the owner carries out."""
 
 

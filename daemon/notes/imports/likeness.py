@@ -70,7 +70,7 @@ def identify(
     return SourceIdentity(source, has_older_nodes)
 
 
-def _mostly_equal(sample: "Sample", sources: Iterable[str]) -> list[str]:
+def _mostly_equal(sample: Sample, sources: Iterable[str]) -> list[str]:
     return sorted(
         each
         for each in sources

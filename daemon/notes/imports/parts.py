@@ -1,7 +1,6 @@
 """Assembles a parser's records into whole items."""
 
 from collections.abc import Iterable, Iterator
-from typing import TypeAlias
 
 import msgspec
 
@@ -90,7 +89,7 @@ class WholeDigest(msgspec.Struct, frozen=True, omit_defaults=True):
     """The text of the folder's ignore file. Ignored files are not deletions."""
 
 
-Part: TypeAlias = (
+type Part = (
     ReadItem
     | RecordFailure
     | IfAbsent

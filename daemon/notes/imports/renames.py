@@ -10,13 +10,12 @@ import zlib
 from collections import Counter, defaultdict, deque
 from collections.abc import Callable, Iterable, Iterator, Mapping, Set
 from itertools import pairwise
-from typing import Final, TypeVar
+from typing import Final
 
 import msgspec
 
 from crdt.merging.front_merge import split_front
 
-Gone = TypeVar("Gone", bound=str)
 _WORD: Final = re.compile(r"\w+")
 _FEW_PAIRS: Final = 400
 """Up to this many pairs, all are compared; beyond it, only those with common MinHash
@@ -115,7 +114,7 @@ def renamed(gone: Mapping[str, str], new: Mapping[str, str]) -> dict[str, str]:
     return found | similar(rest, others, BY_WORDS)
 
 
-def similar(
+def similar[Gone: str](
     gone: Mapping[Gone, str], new: Mapping[str, str], same: Sameness
 ) -> dict[Gone, str]:
     """Map missing items to new items with similar texts, closest pairs first."""
@@ -132,7 +131,7 @@ def similar(
     return found
 
 
-def _candidates(
+def _candidates[Gone: str](
     gone: Mapping[Gone, str], new: Mapping[str, str], same: Sameness
 ) -> Iterator[tuple[Gone, Iterable[str]]]:
     """Yield each missing item with the few new items that could be its rename."""

@@ -14,7 +14,7 @@ from collections import Counter, defaultdict, deque
 from collections.abc import Hashable, Iterator, Mapping, Sequence
 from functools import partial
 from itertools import count
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -28,7 +28,7 @@ from daemon.formats.foreign.rows import numbered_key
 from daemon.notes.imports.parts import ReadItem
 from daemon.notes.imports.source_keys import SourceKeys
 
-Features: TypeAlias = frozenset[Hashable]
+type Features = frozenset[Hashable]
 """The fields, the text and the children of an item."""
 _TOP: Final = ""
 """The parent of items that have none."""

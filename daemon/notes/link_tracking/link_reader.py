@@ -8,7 +8,7 @@ import asyncio
 import threading
 from collections.abc import Callable, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from typing import TYPE_CHECKING, Final, TypeVar
+from typing import TYPE_CHECKING, Final
 
 from crdt.graph.events import Event
 from crdt.ids import NodeKey
@@ -17,7 +17,6 @@ from crdt.read_model.graph_view import CommittedView
 if TYPE_CHECKING:
     from daemon.notes.links.names import GraphNames
 
-Answer = TypeVar("Answer")
 
 _MOST_CHANGES: Final = 20_000
 """If more nodes change between two questions, all names are read anew."""
@@ -46,12 +45,12 @@ class LinkReader:
             if len(self._changed) > _MOST_CHANGES:
                 self._changed = None
 
-    async def read(self, question: Callable[["GraphNames"], Answer]) -> Answer:
+    async def read[Answer](self, question: Callable[[GraphNames], Answer]) -> Answer:
         """Run `question` in the reader's thread, and return its answer."""
         loop = asyncio.get_running_loop()
         return await loop.run_in_executor(self._threads, self._answer, question)
 
-    def _answer(self, question: Callable[["GraphNames"], Answer]) -> Answer:
+    def _answer[Answer](self, question: Callable[[GraphNames], Answer]) -> Answer:
         from daemon.notes.links.names import GraphNames  # slow to load
 
         # Before the snapshot begins, so that it has all of these changes.

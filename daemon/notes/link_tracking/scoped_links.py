@@ -1,7 +1,7 @@
 """Keeps the links and tags that a program writes within its scope."""
 
 from collections.abc import Callable
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from crdt.errors import RefusedError
 from crdt.graph.commands import (
@@ -24,8 +24,6 @@ from daemon.notes.link_tracking.wikilinks import Wikilinks
 if TYPE_CHECKING:
     from daemon.notes.link_tracking.requests import LinkRequest
 
-Result = TypeVar("Result")
-
 
 class ScopedLinks:
     """`Wikilinks` within a program's scope. Routes that need other methods fail."""
@@ -46,8 +44,8 @@ class ScopedLinks:
             raise outcome
         return outcome
 
-    async def run(
-        self, work: Callable[["LinkRequest"], Result], request: bytes | None = None
+    async def run[Result](
+        self, work: Callable[[LinkRequest], Result], request: bytes | None = None
     ) -> Result:
         """Run work in the owner's thread. It must keep to `LinkRequest.scope`."""
         return await self._links.run(work, request, self._scope)

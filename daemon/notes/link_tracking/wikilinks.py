@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import AsyncIterator, Callable, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager, suppress
 from functools import partial
-from typing import TYPE_CHECKING, Final, TypeVar
+from typing import TYPE_CHECKING, Final
 
 from crdt.errors import FractalityError, ReadOnlyError
 from crdt.graph.derived import is_derived
@@ -34,7 +34,6 @@ if TYPE_CHECKING:
     from daemon.notes.links.linker import Linker
 
 logger = logging.getLogger(__name__)
-Result = TypeVar("Result")
 
 _REST_SECONDS: Final = 1.0
 _GATHER_SECONDS: Final = 0.2
@@ -67,7 +66,7 @@ class _Editing:
         self.changed.clear()
         return has_changed
 
-    def look(self, request: "LinkRequest", *, has_rested: bool) -> None:
+    def look(self, request: LinkRequest, *, has_rested: bool) -> None:
         from daemon.notes.link_tracking.edited_text import EditedText
 
         self._text = self._text or EditedText(self.key, self._first)
@@ -116,7 +115,7 @@ class Wikilinks(RunningPart):
                     break
                 self._events.append(event)
 
-    def linker(self, replica: Replica) -> "Linker":
+    def linker(self, replica: Replica) -> Linker:
         """Return the linker, in the owner's thread. It then follows all changes."""
         if self._linker is None:
             from daemon.notes.links.linker import Linker
@@ -129,9 +128,9 @@ class Wikilinks(RunningPart):
             linker.typing, self._linker = self._typing, linker
         return self._linker
 
-    async def run(
+    async def run[Result](
         self,
-        work: Callable[["LinkRequest"], Result],
+        work: Callable[[LinkRequest], Result],
         request: bytes | None = None,
         scope: NodeScope = EVERYTHING,
     ) -> Result:
@@ -151,7 +150,7 @@ class Wikilinks(RunningPart):
     ) -> None:
         """Derive a new note's edges, and those of unresolved links to its name."""
 
-        def link(each: "LinkRequest") -> None:
+        def link(each: LinkRequest) -> None:
             each.derive([key], placeholders=placeholders)
             each.follow_name(key)
 
@@ -169,7 +168,7 @@ class Wikilinks(RunningPart):
     ) -> None:
         """Derive a text's edges after an edit; `former` is the previous text."""
 
-        def link(each: "LinkRequest") -> None:
+        def link(each: LinkRequest) -> None:
             if former is not None:
                 each.lift_front(key, former, may_replace=False)
             each.derive([key], placeholders=placeholders, former=former)
@@ -243,8 +242,8 @@ class Wikilinks(RunningPart):
         if await self._attempt(lambda each: each.linker.is_paused):
             self._has_events.set()
 
-    async def _attempt(
-        self, work: Callable[["LinkRequest"], Result], scope: NodeScope = EVERYTHING
+    async def _attempt[Result](
+        self, work: Callable[[LinkRequest], Result], scope: NodeScope = EVERYTHING
     ) -> Result | None:
         """Run background work on links, outside the undo history."""
         try:

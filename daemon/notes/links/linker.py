@@ -22,7 +22,7 @@ from collections.abc import (
 )
 from contextlib import contextmanager
 from itertools import islice
-from typing import Final, TypeAlias
+from typing import Final
 from weakref import WeakSet
 
 from crdt.graph.commands import DeriveEdges, Executable
@@ -219,5 +219,5 @@ def _adds_placeholder(command: Executable) -> bool:
     )
 
 
-GetLinker: TypeAlias = Callable[[Replica], Linker]
+type GetLinker = Callable[[Replica], Linker]
 """Returns the one linker of a graph, in its owner's thread."""

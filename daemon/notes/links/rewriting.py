@@ -1,7 +1,7 @@
 """Changes the links in the text, the label and the properties of a node."""
 
 from collections.abc import Callable, Iterator
-from typing import Any, TypeAlias
+from typing import Any
 from urllib.parse import quote
 
 from crdt.graph.commands import Executable, PatchNode, PutBody, text_tag
@@ -18,7 +18,7 @@ from daemon.formats.markdown.links import (
 from daemon.formats.markdown.notes import dialect_of
 from daemon.notes.links.names import scope_of
 
-Rewriting: TypeAlias = Callable[[str, PlacedLink], Iterator[tuple[int, int, str]]]
+type Rewriting = Callable[[str, PlacedLink], Iterator[tuple[int, int, str]]]
 """Yields (start, end, new text) for a link in a text."""
 
 

@@ -40,7 +40,7 @@ class NoteMigration(RunningPart):
     it begins anew at the next start.
     """
 
-    def __init__(self, owner: Owner, clocks: Clocks, get_linker: "GetLinker") -> None:
+    def __init__(self, owner: Owner, clocks: Clocks, get_linker: GetLinker) -> None:
         self._owner = owner
         self._clocks = clocks
         self._get_linker = get_linker

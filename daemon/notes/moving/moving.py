@@ -258,7 +258,8 @@ def _following_choices(
     """Return the default folders for new files that a move affects, and the metadata
     that updates them.
     """
-    places, former, change = NewFilePlaces(replica), dict[str, str](), Metadata()
+    places, former = NewFilePlaces(replica), dict[str, str]()
+    change: Metadata = {}
     for kind in PLACE_KINDS:
         if (chosen := places.chosen(kind)) and plan.follow(chosen) != chosen:
             former[kind] = chosen

@@ -5,7 +5,7 @@ shared state node, so a device without `.obsidian` agrees with the others.
 """
 
 import posixpath
-from typing import Final, Literal, TypeAlias, get_args
+from typing import Final, Literal, get_args
 
 import msgspec
 from msgspec.structs import replace
@@ -29,8 +29,8 @@ from daemon.notes.moving.obsidian import (
 )
 from fractality_client.messages import Message
 
-PlaceKind: TypeAlias = Literal["notes", "daily", "attachments"]
-PLACE_KINDS: Final[tuple[PlaceKind, ...]] = get_args(PlaceKind)
+type PlaceKind = Literal["notes", "daily", "attachments"]
+PLACE_KINDS: Final[tuple[PlaceKind, ...]] = get_args(PlaceKind.__value__)
 _CHOSEN: Final = "place."
 """The field prefix for the folder chosen per kind of file. The value begins with a
 source or `BESIDE`.

@@ -76,7 +76,7 @@ class _Meaning(msgspec.Struct, frozen=True):
     is_exact: bool = False
     """Whether it is a Markdown link that is just the relative path of the file."""
 
-    def is_kept_by(self, after: "_Meaning") -> bool:
+    def is_kept_by(self, after: _Meaning) -> bool:
         return (
             self.key == after.key
             and self.is_portable <= after.is_portable

@@ -13,7 +13,7 @@ import asyncio
 from collections.abc import Awaitable, Callable, Sequence
 from contextlib import suppress
 from functools import partial
-from typing import Final, Protocol, TypeAlias
+from typing import Final, Protocol
 
 import msgspec
 
@@ -39,7 +39,7 @@ TCP_SECONDS: Final = 0.5
 """TCP timeout for addresses that did not answer the offer, if a relay could help."""
 FORWARD_SECONDS: Final = 2.0
 """How long linked devices have to forward an offer, before it costs an ntfy message."""
-ForwardOffer: TypeAlias = Callable[[DeviceId, bytes], Awaitable[bytes | None]]
+type ForwardOffer = Callable[[DeviceId, bytes], Awaitable[bytes | None]]
 """Sends an offer through a device to which both are linked; returns the answer."""
 
 

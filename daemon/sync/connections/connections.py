@@ -10,7 +10,7 @@ Rules of this file:
 import asyncio
 from collections.abc import Awaitable, Callable, Container, Iterable, Sequence
 from contextlib import AsyncExitStack
-from typing import TypeAlias, assert_never
+from typing import assert_never
 
 from crdt.ids import DeviceId
 from daemon.sync.connections.calling import Reached
@@ -29,11 +29,11 @@ from transport.lifetime import RunningPart
 from transport.link import Link, LinkKind
 from transport.waiting import wait_at_most
 
-Caller: TypeAlias = Callable[
+type Caller = Callable[
     [DeviceId, Sequence[DialStep]], Awaitable[Reached | FailedDial | None]
 ]
 """Makes a link; None means that the other device's own dial goes first."""
-Converse: TypeAlias = Callable[[Link], Awaitable[None]]
+type Converse = Callable[[Link], Awaitable[None]]
 """Runs the protocol on a connection, and returns when it ends."""
 
 

@@ -52,7 +52,7 @@ class InternetSettings(Confidential, frozen=True):
     def turn(self) -> TurnServer | None:
         return parse_turn_server(self.turn_server) if self.turn_server else None
 
-    def with_servers(self, urls: Iterable[str]) -> "InternetSettings":
+    def with_servers(self, urls: Iterable[str]) -> InternetSettings:
         """Return settings that are on, and also use the servers of an invitation.
 
         Those replace a default that the person never agreed to.

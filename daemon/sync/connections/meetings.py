@@ -7,7 +7,7 @@ connections. Rule: a rendezvous only adds routes. Nothing waits long for a relay
 import asyncio
 from collections.abc import Awaitable, Callable, Hashable, Mapping
 from contextlib import AsyncExitStack, suppress
-from typing import Final, TypeAlias
+from typing import Final
 
 from crdt.ids import DeviceId
 from daemon.sync.store_and_forward.visits import Visits
@@ -22,7 +22,7 @@ ENTERING_SECONDS: Final = 2.0
 PAUSES: Final = (1.0, 30.0)
 """The first and the longest pause before a relay is tried again, in seconds."""
 
-EnterMeeting: TypeAlias = Callable[[], Awaitable[EnteredMeeting]]
+type EnterMeeting = Callable[[], Awaitable[EnteredMeeting]]
 """Joins a rendezvous, or raises `RelayError`."""
 
 

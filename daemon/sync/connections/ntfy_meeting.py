@@ -97,7 +97,7 @@ class MeetingWatcher(Protocol):
 class _Permit(msgspec.Struct):
     """The offers that may still be sent to a device that announced itself."""
 
-    topic: "_MemberTopic"
+    topic: _MemberTopic
     client: NtfyClient
     until_ms: int
     offers: int = OFFERS
@@ -256,7 +256,7 @@ class NtfyMeeting(RunningPart):
 
     async def take_turn(
         self,
-        topic: "_MemberTopic",
+        topic: _MemberTopic,
         client: NtfyClient,
         peer: DeviceId,
         arrival: Arrival,

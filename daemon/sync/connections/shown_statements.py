@@ -6,7 +6,7 @@ checked elsewhere, so this file limits only their number and size.
 
 from collections.abc import Sequence
 from itertools import accumulate
-from typing import Annotated, Final, TypeAlias
+from typing import Annotated, Final
 
 import msgspec
 
@@ -22,12 +22,12 @@ LARGEST_SHOWN: Final = 16 * 1024 - 256
 """Limit for a single statement: one with the keys of a full circle has 13 KiB."""
 MAX_HASHES: Final = 128
 
-Heads: TypeAlias = Annotated[
+type Heads = Annotated[
     tuple[Bytes32, ...],
     msgspec.Meta(max_length=MAX_HASHES),
 ]
 """Hashes of the newest statements that a device knows."""
-StatementsShown: TypeAlias = Annotated[
+type StatementsShown = Annotated[
     tuple[
         Annotated[bytes, msgspec.Meta(min_length=1, max_length=MAX_STATEMENT_BYTES)],
         ...,

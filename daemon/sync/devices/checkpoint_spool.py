@@ -29,7 +29,7 @@ device, or may be resumed."""
 class _Spooled(msgspec.Struct):
     id: bytes
     file: IO[bytes]
-    waiting: Generator[bytes, None, None]
+    waiting: Generator[bytes]
     """The parts that are not written yet."""
     ends: list[int] = []
     """The offset in `file` at which each part ends."""
@@ -104,7 +104,7 @@ class CheckpointSpool:
         self._kept.move_to_end(spooled.id)
         return Checkpoint(spooled.id, partial.next_part, len(spooled.ends))
 
-    def begin(self, parts: Generator[bytes, None, None]) -> Checkpoint:
+    def begin(self, parts: Generator[bytes]) -> Checkpoint:
         """Write the first part of a new checkpoint; `go_on` writes the others.
 
         Raises `StoreError`, a `DiskFullError` if there is no room for it.

@@ -12,7 +12,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import AsyncExitStack
 from functools import partial
 from itertools import filterfalse
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 from msgspec.structs import replace
@@ -77,7 +77,7 @@ logger = logging.getLogger(__name__)
 
 _SAVE_SECONDS: Final = 5.0
 """Acknowledgements of peers are written to the store at most this often."""
-Notice: TypeAlias = Callable[[str, DeviceId], None]
+type Notice = Callable[[str, DeviceId], None]
 
 
 class MeshDeps(msgspec.Struct, frozen=True):

@@ -10,7 +10,7 @@ These events are numbered with all others, so they cost a commit. Rules of this 
 import asyncio
 from collections.abc import Callable
 from functools import partial
-from typing import Final, TypeAlias
+from typing import Final
 
 from crdt.errors import StoreError
 from crdt.graph.events import Event
@@ -21,7 +21,7 @@ from daemon.sync.devices.overview import Overview
 
 _EACH_SECONDS: Final = 0.5
 MAX_WAITING: Final = 256
-_Waiting: TypeAlias = tuple[str, DeviceId, int]
+type _Waiting = tuple[str, DeviceId, int]
 """Event type, device, and a number that keeps each `peer.` event apart from the others.
 """
 

@@ -1,7 +1,7 @@
 """The reports about other devices that the API shows."""
 
 from collections.abc import Sequence
-from typing import Literal, TypeAlias
+from typing import Literal
 
 import msgspec
 
@@ -11,7 +11,7 @@ from crdt.roster.roster import Role
 from daemon.core.version import VERSION
 from daemon.sync.devices.file_status import AttachmentCounts
 
-ReportedLinkKind: TypeAlias = Literal["webrtc", "relay", "tcp"]
+type ReportedLinkKind = Literal["webrtc", "relay", "tcp"]
 
 
 class DeviceReport(msgspec.Struct, frozen=True):

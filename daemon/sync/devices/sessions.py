@@ -10,7 +10,7 @@ connection but is not part of graph sync, such as a presence or a piece of a fil
 import logging
 from collections.abc import Callable, Mapping, Sequence
 from functools import partial
-from typing import Final, TypeAlias
+from typing import Final
 
 from crdt.errors import DiskFullError, StoreError
 from crdt.ids import DeviceId, SpaceId
@@ -53,8 +53,8 @@ from transport.space_sync.session import SyncSession
 logger = logging.getLogger(__name__)
 
 RUN_BYTES: Final = 8
-PortOf: TypeAlias = Callable[[DeviceId, ReplicaOfPeerDeps], ReplicaOfPeer]
-TellDeviceEvent: TypeAlias = Callable[[str, DeviceId], None]
+type PortOf = Callable[[DeviceId, ReplicaOfPeerDeps], ReplicaOfPeer]
+type TellDeviceEvent = Callable[[str, DeviceId], None]
 """Receives the event type (`peer.online`, `peer.offline`, `sync.state` or
 `sync.progress`) and the device."""
 

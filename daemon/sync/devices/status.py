@@ -10,7 +10,7 @@ Rules of this file:
 
 from collections.abc import Iterable
 from enum import StrEnum
-from typing import Final, Literal, TypeAlias
+from typing import Final, Literal
 
 import msgspec
 
@@ -143,7 +143,7 @@ class BrokenOff(msgspec.Struct, frozen=True):
     cause: EndCause
 
 
-Trouble: TypeAlias = (
+type Trouble = (
     Unlinked
     | Apart
     | Removed

@@ -9,7 +9,7 @@ from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from functools import partial, reduce
-from typing import Final, Protocol, TypeVar
+from typing import Final, Protocol
 
 import msgspec
 
@@ -35,8 +35,6 @@ from transport.space_sync.actions import (
 )
 from transport.space_sync.exchange import StoredEnvelopes
 from transport.space_sync.frames import PartialCheckpoint, RefusalCode, SideFrame
-
-Result = TypeVar("Result")
 
 STATEMENTS_AT_ONCE: Final = 8
 """Statements that are judged and stored in one transaction."""
@@ -273,7 +271,7 @@ class ReplicaOfPeer(msgspec.Struct, frozen=True):
             self.owner.note_taking()
         self.deps.report(self.peer, news)
 
-    async def _in_thread(self, read: Callable[[], Result]) -> Result:
+    async def _in_thread[Result](self, read: Callable[[], Result]) -> Result:
         loop = asyncio.get_running_loop()
         return await loop.run_in_executor(self.threads, read)
 

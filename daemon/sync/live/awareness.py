@@ -9,7 +9,7 @@ client sends its own again every 15 seconds. Rules of this file:
 """
 
 from collections.abc import Container, Hashable, Iterable
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 from msgspec.structs import replace
@@ -19,7 +19,7 @@ from daemon.sync.live.y_protocol import MAX_PRESENCES, YPresence
 EXPIRES_MS: Final = 30_000
 """Time without a message after which a client has left; Yjs clients use the same."""
 
-AwarenessSource: TypeAlias = Hashable
+type AwarenessSource = Hashable
 """The connection or device that sent a presence. It is only compared."""
 
 

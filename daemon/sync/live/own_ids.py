@@ -5,7 +5,7 @@ Rule: an editor never gets the same letters under both an id and its alias
 """
 
 from collections.abc import Collection, Iterable
-from typing import Final, TypeAlias
+from typing import Final
 
 from crdt.errors import MalformedError
 from crdt.ids import FIRST_DERIVED_CLIENT
@@ -17,7 +17,7 @@ from crdt.yjs.client_aliases import (
 )
 from daemon.sync.live.y_protocol import Missing, StateVector, Update
 
-SyncMessage: TypeAlias = StateVector | Missing | Update
+SyncMessage = StateVector | Missing | Update
 MAX_OWN_IDS: Final = 4096
 
 

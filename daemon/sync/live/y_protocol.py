@@ -9,7 +9,7 @@ Specification: docs/protocol/y-websocket.md. Rules of this file:
 
 import re
 from collections.abc import Iterable, Sequence
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -87,9 +87,7 @@ class YRefusal(msgspec.Struct, frozen=True):
     reason: str
 
 
-YMessage: TypeAlias = (
-    StateVector | Missing | Update | YPresences | PresenceQuery | YRefusal
-)
+type YMessage = StateVector | Missing | Update | YPresences | PresenceQuery | YRefusal
 
 
 def decode_message(data: bytes) -> YMessage:

@@ -9,7 +9,7 @@ from collections.abc import Awaitable, Callable, Hashable, Mapping, Sequence
 from contextlib import AsyncExitStack
 from functools import partial
 from importlib import import_module
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -29,7 +29,7 @@ HANDLER_NAME: Final = "pair"
 INVITED: Final = "invited"
 """The name of its handler for the sealed messages of invitations that last for days."""
 
-OfferAtRelay: TypeAlias = Callable[[int], Awaitable[EnteredMeeting]]
+type OfferAtRelay = Callable[[int], Awaitable[EnteredMeeting]]
 """Waits for joiners at a relay under a pairing code's number. Raises `RelayError`."""
 
 
@@ -40,8 +40,8 @@ class InviterAtRelay(msgspec.Struct, frozen=True):
     nameplate: int
 
 
-InviterPlace: TypeAlias = Address | InviterAtRelay | InviterRoutes
-TypedPlace: TypeAlias = Address | RelayAddress
+type InviterPlace = Address | InviterAtRelay | InviterRoutes
+type TypedPlace = Address | RelayAddress
 
 
 def parse_place(text: str, field: str) -> TypedPlace:

@@ -8,7 +8,7 @@ import asyncio
 from collections.abc import Awaitable, Callable, Collection, Mapping, Sequence
 from contextlib import AsyncExitStack, suppress
 from functools import partial
-from typing import Final, TypeAlias
+from typing import Final
 
 from crdt.errors import InvalidError
 from crdt.ids import DeviceId
@@ -31,7 +31,7 @@ _HEAD_START_SECONDS: Final = 0.5
 """An inviter in the same network answers sooner, and no message is spent."""
 _CALL_NAME: Final = "join"
 
-AnswerJoiner: TypeAlias = Callable[[bytes], Awaitable[bytes | None]]
+type AnswerJoiner = Callable[[bytes], Awaitable[bytes | None]]
 """Returns the answer to a joiner's message; None if it gets none."""
 
 

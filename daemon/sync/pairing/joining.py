@@ -9,7 +9,7 @@ Rules of this file:
 import asyncio
 from collections.abc import AsyncGenerator, Awaitable, Callable
 from contextlib import aclosing, suppress
-from typing import Final, Protocol, TypeAlias, TypeVar
+from typing import Final, Protocol
 
 import msgspec
 
@@ -62,15 +62,14 @@ MAX_REPEATS: Final = 5
 FIND_SECONDS: Final = 20.0
 _HELLO_REPEATS: Final = 2
 
-PostToInviter: TypeAlias = Callable[[InviterPlace, str, bytes], Awaitable[bytes]]
+type PostToInviter = Callable[[InviterPlace, str, bytes], Awaitable[bytes]]
 """Sends a message to an inviter's named handler, and returns the reply."""
-_Expected = TypeVar("_Expected", Consent, CheckProvisioning, Finished)
 
 
 class Finder(Protocol):
     """Finds inviters on the local network."""
 
-    def find_inviters(self, nameplate: int) -> AsyncGenerator[Address, None]:
+    def find_inviters(self, nameplate: int) -> AsyncGenerator[Address]:
         """Yield addresses of inviters whose code has this number, as they appear."""
 
 
@@ -167,10 +166,10 @@ async def join(
 
 
 async def _with_repeats(
-    places: AsyncGenerator[InviterPlace, None],
+    places: AsyncGenerator[InviterPlace],
     silent: list[InviterPlace],
     seconds: float,
-) -> AsyncGenerator[InviterPlace, None]:
+) -> AsyncGenerator[InviterPlace]:
     """Yield an inviter's addresses, and after a pause again those that gave no answer.
 
     The caller adds these to `silent`. An endpoint over its rate limit answers like one
@@ -189,7 +188,7 @@ async def _with_repeats(
 
 async def _inviter_addresses(
     deps: JoinDeps, link: PairingLink, address: TypedPlace | None
-) -> AsyncGenerator[InviterPlace, None]:
+) -> AsyncGenerator[InviterPlace]:
     """Yield the address that the person gave, else all known and discovered ones."""
     nameplate, finder = link.code.nameplate, deps.finder
     if link.secret and not (nameplate and address):
@@ -276,7 +275,9 @@ class _Attempt(msgspec.Struct, frozen=True):
             await self._tell(self.joining.refuse(PairingFault.CANCELLED))
             raise
 
-    async def _until(self, action: JoinerAction, kind: type[_Expected]) -> _Expected:
+    async def _until[Expected: (Consent, CheckProvisioning, Finished)](
+        self, action: JoinerAction, kind: type[Expected]
+    ) -> Expected:
         """Exchange messages until the joiner returns `kind`; raise if it fails."""
         while isinstance(action, AskInviter):
             action = self.joining.receive(await self._answer(action.message))

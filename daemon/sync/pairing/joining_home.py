@@ -7,7 +7,6 @@ import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from pathlib import Path
-from typing import TypeVar
 
 import msgspec
 
@@ -54,8 +53,6 @@ from daemon.sync.pairing.joining import JoinDeps, JoiningDevice, as_own_device, 
 from fractality_client.messages import Message
 from transport.pairing.pairing_code import PairingLink
 from transport.pairing.provisioning import CheckedProvisioning
-
-Found = TypeVar("Found")
 
 
 class JoinResult(msgspec.Struct, frozen=True):
@@ -282,7 +279,9 @@ class HomeJoiner(msgspec.Struct):
             return joined
 
 
-def _ask_store(home: Path, key: StoreKey, ask: Callable[[Replica], Found]) -> Found:
+def _ask_store[Found](
+    home: Path, key: StoreKey, ask: Callable[[Replica], Found]
+) -> Found:
     """Open the store of a home, and return the result of `ask` on its replica."""
     with Database(home, key.key) as database:
         held = load_secrets(database.writer)

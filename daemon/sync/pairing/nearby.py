@@ -29,7 +29,7 @@ def nearby_deps(internet: Internet) -> JoinDeps:
 class NearbyInviters:
     """Finds inviters by mDNS."""
 
-    async def find_inviters(self, nameplate: int) -> AsyncGenerator[Address, None]:
+    async def find_inviters(self, nameplate: int) -> AsyncGenerator[Address]:
         """Yield addresses of inviters whose code has this number, as they appear.
 
         Ends at once if the network does not allow multicast.

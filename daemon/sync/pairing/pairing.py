@@ -14,7 +14,7 @@ import secrets
 from collections.abc import Callable, Sequence
 from contextlib import AbstractContextManager, ExitStack
 from functools import partial
-from typing import Final, Protocol, TypeAlias, cast
+from typing import Final, Protocol, cast
 
 import msgspec
 
@@ -61,7 +61,7 @@ logger = logging.getLogger(__name__)
 
 _NAMEPLATE_TRIES: Final = 5
 """Attempts to find a pairing code number that no other inviter uses at a relay."""
-Offering: TypeAlias = Callable[[int], AbstractContextManager[None]]
+type Offering = Callable[[int], AbstractContextManager[None]]
 """Announces a pairing code's number on the local network during the context."""
 
 
@@ -168,7 +168,7 @@ class Pairing:
         self._revision = 0
         self._changed = asyncio.Event()
 
-    def another(self) -> "Pairing":
+    def another(self) -> Pairing:
         """Return a pairing for the same space that only its caller passes messages."""
         return Pairing(
             self._admission,

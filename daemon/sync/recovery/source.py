@@ -5,7 +5,7 @@ that stores statements. The graph itself comes later, when the new device syncs.
 """
 
 from collections.abc import Callable, Coroutine, Sequence
-from typing import Any, TypeAlias
+from typing import Any
 
 import msgspec
 
@@ -27,7 +27,7 @@ class FoundStatements(msgspec.Struct, frozen=True):
     """Folders through which the new device can sync."""
 
 
-RecoverySource: TypeAlias = Callable[
+type RecoverySource = Callable[
     [PersonKeys, Identity], Coroutine[Any, Any, FoundStatements]
 ]
 """Fetches statements, given the person's keys and the newly enrolled device.

@@ -12,7 +12,7 @@ from collections.abc import (
 )
 from contextlib import asynccontextmanager
 from importlib import import_module
-from typing import Final, Protocol, TypeAlias
+from typing import Final, Protocol
 
 import msgspec
 
@@ -104,7 +104,7 @@ async def meet_at_box(
     return await meet_members(relay.address, relay.allowance, key, device)
 
 
-MeetAtRelay: TypeAlias = Callable[
+type MeetAtRelay = Callable[
     [AllowedRelay, BoxKeys, Identity], Awaitable[EnteredMeeting]
 ]
 

@@ -16,7 +16,7 @@ from concurrent.futures import Future
 from contextlib import contextmanager, suppress
 from enum import Enum
 from pathlib import Path
-from typing import Final, TypeVar
+from typing import Final
 
 from crdt.errors import FractalityError, InvalidError
 from crdt.store.settings import SharedFolder
@@ -24,7 +24,6 @@ from fractality_client import platform
 from fractality_client.messages import Message
 from fractality_client.platform.cloud_files import means_dataless
 
-Found = TypeVar("Found")
 MAX_ENTRIES: Final = 100_000
 KEEP_DOWNLOADED: Final = Message(
     "folder.not_downloaded.fix",
@@ -240,7 +239,7 @@ class FolderThread:
         """How long the present job has been running, 0 if there is none."""
         return 0 if self._since_ms is None else self._awake_ms() - self._since_ms
 
-    async def __call__(self, job: Callable[[], Found]) -> Found:
+    async def __call__[Found](self, job: Callable[[], Found]) -> Found:
         """Run a job that blocks; return its result or raise its error."""
         loop = asyncio.get_running_loop()
         ended, outcome = asyncio.Event(), Future[Found]()

@@ -8,7 +8,7 @@ Rules of this file:
 """
 
 from collections.abc import Awaitable, Callable, Collection, Sequence
-from typing import Final, Protocol, TypeVar
+from typing import Final, Protocol
 
 import msgspec
 
@@ -30,7 +30,6 @@ from transport.folder_sync.sealed_file import (
     seal_file,
 )
 
-Found = TypeVar("Found")
 _NOT_DOWNLOADED: Final = "A file of the folder is only in the cloud."
 
 
@@ -53,7 +52,7 @@ class Files(Protocol):
 class InThread(Protocol):
     """Runs a job that blocks, elsewhere than on the event loop."""
 
-    def __call__(self, job: Callable[[], Found], /) -> Awaitable[Found]:
+    def __call__[Found](self, job: Callable[[], Found], /) -> Awaitable[Found]:
         """Return the result of the job, or raise its error."""
 
 

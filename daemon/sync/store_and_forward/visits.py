@@ -3,7 +3,7 @@
 import asyncio
 import logging
 from collections.abc import Awaitable, Callable
-from typing import Final, TypeVar
+from typing import Final
 
 from crdt.errors import FractalityError
 from transport.containment import report_fault
@@ -11,7 +11,6 @@ from transport.waiting import wait_at_most
 
 logger = logging.getLogger(__name__)
 
-Result = TypeVar("Result")
 
 FIRST_PAUSE_SECONDS: Final = 2.0
 MAX_PAUSE_SECONDS: Final = 600.0
@@ -68,7 +67,7 @@ class Visits:
                 return
             await wait_at_most(self.is_due, rest)
 
-    async def succeed(self, visit: Callable[[], Awaitable[Result]]) -> Result:
+    async def succeed[Result](self, visit: Callable[[], Awaitable[Result]]) -> Result:
         """Retry `visit` with backoff until it succeeds, and return its result."""
         pause, longest = self._pauses
         while True:

@@ -13,7 +13,7 @@ from collections.abc import Awaitable, Callable
 from contextlib import AsyncExitStack, suppress
 from functools import partial
 from pathlib import Path
-from typing import Final, Protocol, TypeAlias
+from typing import Final, Protocol
 
 import msgspec
 
@@ -65,7 +65,7 @@ LOOK_SECONDS: Final = 3.0
 _SETTLE_SECONDS: Final = 0.005
 SILENT_MS: Final = 60_000
 """A folder counts as unresponsive if one file operation takes this long."""
-FolderStep: TypeAlias = Callable[[], Awaitable[None]]
+type FolderStep = Callable[[], Awaitable[None]]
 
 
 class AttachmentCarrier(Protocol):
@@ -127,7 +127,7 @@ class _Used(msgspec.Struct, eq=False):
     inner_steps: _Steps = msgspec.field(
         default_factory=lambda: _Steps(Visits("inner folder sync"))
     )
-    tasks: "list[asyncio.Task[None]]" = []
+    tasks: list[asyncio.Task[None]] = []
 
 
 class SharedFolders(RunningPart):
@@ -142,7 +142,7 @@ class SharedFolders(RunningPart):
         clocks: Clocks,
         *,
         carrier_in: Callable[[SealedFolder], AttachmentCarrier],
-        personal: "SharedFolders | None",
+        personal: SharedFolders | None,
         notes: SyncedNotes,
     ) -> None:
         """`carrier_in` creates the carrier for each attachment subfolder.

@@ -42,7 +42,7 @@ class BackupSource(msgspec.Struct, frozen=True):
     """A space to back up: the personal one or a shared one."""
 
     home: Path
-    owner: "Owner | None"
+    owner: Owner | None
     """The space's writer thread; None if the space is closed."""
 
     @property
@@ -92,7 +92,7 @@ class MadeBackup(msgspec.Struct, frozen=True):
 class BackupWriter(msgspec.Struct, frozen=True):
     """Makes one backup of the spaces that `sources` returns."""
 
-    personal: "Owner"
+    personal: Owner
     sources: Callable[[], Awaitable[Sequence[BackupSource]]]
     """Returns the spaces; the first one must succeed."""
 
@@ -121,9 +121,7 @@ class BackupWriter(msgspec.Struct, frozen=True):
                     made.keys[source.space] = [*sealed]
             yield made
 
-    def _sealed(
-        self, key: bytes, space: "Replica", *, is_alone: bool
-    ) -> Iterator[bytes]:
+    def _sealed(self, key: bytes, space: Replica, *, is_alone: bool) -> Iterator[bytes]:
         """Yield a backup key sealed to the person's recovery phrase, and if `is_alone`
         also to the space's.
         """
@@ -147,12 +145,12 @@ async def _to_its_end(work: Awaitable[IO[bytes]]) -> IO[bytes]:
 
 
 async def _back_up(
-    owner: "Owner", home: Path, now_ms: int, key: bytes, files: ExitStack
+    owner: Owner, home: Path, now_ms: int, key: bytes, files: ExitStack
 ) -> IO[bytes]:
     """Return a backup that is open in `files`, and deleted, so a crash leaves none."""
     path = home / BACKUP_NAME
 
-    def start(replica: "Replica") -> Future[None]:
+    def start(replica: Replica) -> Future[None]:
         path.unlink(missing_ok=True)  # a daemon that was killed may have left one
         if home_of(home) == home:
             own = replica.identity

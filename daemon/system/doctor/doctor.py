@@ -87,7 +87,7 @@ def _require_device(home: Path) -> None:
 
 def rebuild(
     home: Path, *, space: str | None = None, environment: Mapping[str, str] = os.environ
-) -> "Totals":
+) -> Totals:
     """Build the read model (lists, text search, counts, digest) anew from the shards.
 
     `space` is the name or id of a shared space. Returns the new counts. Raises

@@ -15,7 +15,7 @@ from enum import StrEnum
 from functools import partial
 from pathlib import Path
 from random import SystemRandom
-from typing import Final, Self, TypeVar
+from typing import Final, Self
 
 import msgspec
 
@@ -47,8 +47,6 @@ from daemon.system.first_run.shown_words import ShownWords
 from fractality_client.messages import Message
 from transport.pairing.pairing_code import PairingLink
 from transport.waiting import wait_at_most
-
-_Made = TypeVar("_Made")
 
 
 class SetupState(StrEnum):
@@ -297,18 +295,18 @@ class FirstRun:
             ),
         )
 
-    async def _make(
+    async def _make[Made](
         self,
         wishes: DeviceWishes,
-        work: Callable[[], Awaitable[_Made]],
+        work: Callable[[], Awaitable[Made]],
         told: str = Message("setup.creating", "Setting up this device."),
-    ) -> _Made:
+    ) -> Made:
         self._check_empty()
         return await self._run(wishes, work, told)
 
-    async def _run(
-        self, wishes: DeviceWishes, work: Callable[[], Awaitable[_Made]], told: str
-    ) -> _Made:
+    async def _run[Made](
+        self, wishes: DeviceWishes, work: Callable[[], Awaitable[Made]], told: str
+    ) -> Made:
         had_key = has_store_key(self.home)
         self._tell(SetupState.MAKING, told)
         self._locked.close()  # The work locks the home itself.

@@ -5,13 +5,13 @@ import sys
 import time
 from collections.abc import Callable, Iterable
 from pathlib import Path
-from typing import Final, Literal, Protocol, TypeAlias
+from typing import Final, Literal, Protocol
 
 import msgspec
 
 from crdt.errors import FractalityError, InvalidError
 
-Scope: TypeAlias = Literal["user", "system"]
+type Scope = Literal["user", "system"]
 
 MAX_SECONDS: Final = 180
 """Longer than the limits for stopping and starting a service together."""

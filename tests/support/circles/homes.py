@@ -37,7 +37,7 @@ async def silent(sealed: bytes, source: str) -> bytes | None:
 
 
 @asynccontextmanager
-async def homes(folder: Path, *names: str) -> AsyncIterator[list["Home"]]:
+async def homes(folder: Path, *names: str) -> AsyncIterator[list[Home]]:
     """Run a device of each person; names are `person` or `person device`."""
     net = Net()
     async with AsyncExitStack() as stack:
@@ -49,7 +49,7 @@ async def homes(folder: Path, *names: str) -> AsyncIterator[list["Home"]]:
         yield made
 
 
-async def founded(home: "Home") -> Circle:
+async def founded(home: Home) -> Circle:
     """Let a person found a circle."""
     return await home.circles.found("mill", Preset.BROAD, home.name)
 
@@ -63,7 +63,7 @@ async def ticket(circle: Circle, uses: int = 1, seconds: int = WEEK) -> str:
 class Net:
     """Carries questions to whoever listens at a port."""
 
-    homes: dict[int, "Home"] = field(default_factory=dict)
+    homes: dict[int, Home] = field(default_factory=dict)
     is_lossy: Callable[[], bool] = lambda: False
     """Whether the next answer is lost."""
     asked: int = 0
@@ -112,7 +112,7 @@ class Home:
         return await handlers[name](body, "192.0.2.1")
 
     @asynccontextmanager
-    async def running(self) -> AsyncIterator["Home"]:
+    async def running(self) -> AsyncIterator[Home]:
         """Open the store and take part."""
         self.folder.mkdir(exist_ok=True)
         port = PORTS[self.name]

@@ -94,7 +94,7 @@ class Circle:
     founder: str = "ada"
     is_apart: bool = False
     memberships: dict[str, CircleMembership] = field(default_factory=dict)
-    _dice: "count[int]" = field(default_factory=count)
+    _dice: count[int] = field(default_factory=count)
 
     def __post_init__(self) -> None:
         """Let the founder found it."""

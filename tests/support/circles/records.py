@@ -5,7 +5,6 @@ from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
 from hashlib import sha256
 from pathlib import Path
-from typing import TypeVar
 
 from msgspec.structs import replace
 
@@ -36,8 +35,6 @@ from tests.support.circles.contributions import MODELS, vector
 from tests.support.circles.people import Circle, person
 from tests.support.replicas.replicas import START_MS, STORE_KEY
 
-Found = TypeVar("Found")
-
 RECORD_KINDS = (ItemKind.CARD, ItemKind.CONTRIBUTION, ItemKind.VOTE)
 
 
@@ -47,7 +44,7 @@ class DirectStore:
 
     connection: Connection
 
-    async def read(self, read: Callable[[Connection], Found]) -> Found:
+    async def read[Found](self, read: Callable[[Connection], Found]) -> Found:
         with store_errors():
             return read(self.connection)
 

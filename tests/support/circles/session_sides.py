@@ -1,7 +1,7 @@
 """One side of a circle's session, with records; the test is its peer."""
 
 from dataclasses import dataclass, field
-from typing import Final, TypeVar
+from typing import Final
 
 import msgspec
 
@@ -32,8 +32,6 @@ from transport.circle_sync.session import CircleSession
 CIRCLE: Final = CircleId(b"circle of a test, of 32 bytes ok")
 LOW: Final = DeviceId(b"\1" * 16)
 HIGH: Final = DeviceId(b"\2" * 16)
-Kind = TypeVar("Kind", bound=CircleAction)
-Said = TypeVar("Said", bound=CircleFrame)
 
 
 @dataclass
@@ -136,12 +134,14 @@ class Side:
         return ends[0] if ends else None
 
 
-def of(actions: list[CircleAction], kind: type[Kind]) -> list[Kind]:
+def of[Kind: CircleAction](actions: list[CircleAction], kind: type[Kind]) -> list[Kind]:
     """Return the actions of one kind."""
     return [each for each in actions if isinstance(each, kind)]
 
 
-def said(actions: list[CircleAction], kind: type[Said]) -> list[Said]:
+def said[Said: CircleFrame](
+    actions: list[CircleAction], kind: type[Said]
+) -> list[Said]:
     """Return the frames of one kind that were sent."""
     return [each.frame for each in of(actions, Send) if isinstance(each.frame, kind)]
 

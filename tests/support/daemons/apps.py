@@ -29,7 +29,7 @@ class App:
             method, path, document, headers=headers
         )
 
-    def ask(self, name, **access) -> "App":
+    def ask(self, name, **access) -> App:
         """Ask for a token."""
         answer = self.request("POST", "/v1/token-requests", {"name": name, **access})
         assert answer.status == 201, answer
@@ -44,7 +44,7 @@ class App:
         self.token = answer.document.get("token") or self.token
         return answer
 
-    def approved_by(self, person: Api, query: str = "") -> "App":
+    def approved_by(self, person: Api, query: str = "") -> App:
         """Let the person approve the request, and fetch the token."""
         path = f"/v1/token-requests/{self.code}/approve{query}"
         answer = person.request("POST", path, {})

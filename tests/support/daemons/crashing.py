@@ -9,7 +9,7 @@ import time
 from contextlib import closing, suppress
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
 from urllib.parse import quote
 
 from crdt.graph import digest, energy
@@ -26,7 +26,7 @@ from tests.support.daemons.daemons import Api, Daemon, wait_until
 from tests.support.daemons.ledger import EdgeName, Ledger, Operation
 
 BATCH: Final = 25
-Exported: TypeAlias = tuple[dict[str, Any], dict[EdgeName, float]]
+type Exported = tuple[dict[str, Any], dict[EdgeName, float]]
 """Nodes and edges, as `Contents.shown` returns them."""
 _VISIBLE_EDGES: Final = (
     "SELECT edge.id FROM edge JOIN node AS s ON s.id = edge.source AND s.state = 1"

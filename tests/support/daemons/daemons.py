@@ -181,7 +181,7 @@ class Daemon:
     program: tuple[str, ...] = (str(PROGRAM),)
     is_forked: bool = True
     """Whether it may begin with everything imported, which is quicker."""
-    process: "subprocess.Popen[str] | ForkedProcess | None" = None
+    process: subprocess.Popen[str] | ForkedProcess | None = None
     api: Api = field(default_factory=lambda: Api(0, ""))
 
     @property
@@ -266,7 +266,7 @@ class Daemon:
             if process.stdout is not None:
                 process.stdout.close()
 
-    def spawn(self, *flags: str) -> "subprocess.Popen[str] | ForkedProcess":
+    def spawn(self, *flags: str) -> subprocess.Popen[str] | ForkedProcess:
         """Start a process and do not wait for it."""
         port = str(lasting_port())
         command = [*self.program, "--home", str(self.home), "run", "--port", port]

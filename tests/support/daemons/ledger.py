@@ -8,12 +8,12 @@ operations, however few.
 import random
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
 
 KEYS: Final = 60
-Operation: TypeAlias = dict[str, Any]
+type Operation = dict[str, Any]
 """As a line of a batch; `put_body` and `restore_node` as well."""
-EdgeName: TypeAlias = tuple[str, str, str]
+type EdgeName = tuple[str, str, str]
 _NEW_NODE: Final = {"body": "", "energy": 1.0, "trashed": False}
 
 
@@ -29,7 +29,7 @@ class Contents:
     edges: dict[EdgeName, float] = field(default_factory=dict)
     """Weights."""
 
-    def copy(self) -> "Contents":
+    def copy(self) -> Contents:
         """Return contents that can change without these."""
         return Contents(dict(self.nodes), dict(self.edges))
 

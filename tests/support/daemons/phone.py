@@ -132,13 +132,13 @@ class ScriptedPhone:
         self.protocol = PROTOCOL
 
     @classmethod
-    def invited(cls, api: Api) -> "ScriptedPhone":
+    def invited(cls, api: Api) -> ScriptedPhone:
         made = api.request("POST", "/v1/phones/invitation", {}).document
         port = int(made["address"].rpartition(":")[2])
         return cls(made["code"].replace("-", "").encode(), port)
 
     @classmethod
-    async def paired(cls, api: Api, outbox: bytes = b"") -> "ScriptedPhone":
+    async def paired(cls, api: Api, outbox: bytes = b"") -> ScriptedPhone:
         phone = cls.invited(api)
         phone.outbox = outbox or phone.outbox
         async with phone.linked() as link:

@@ -33,7 +33,7 @@ def wine_environment(**more: str) -> dict[str, str]:
 
 def run_wine(
     *arguments: str, input: str = "", **variables: str
-) -> "subprocess.CompletedProcess[bytes]":
+) -> subprocess.CompletedProcess[bytes]:
     """Run Python for Windows, or the `WINE_PROGRAM`, to its end."""
     return subprocess.run(
         [WINE, *arguments],
@@ -58,7 +58,7 @@ class WindowsDaemon(Daemon):
 
     def ran(
         self, *arguments: str | Path, input: str = "", **more: str
-    ) -> "subprocess.CompletedProcess[bytes]":
+    ) -> subprocess.CompletedProcess[bytes]:
         """Run a command, which may fail."""
         words = [on_windows(x) if isinstance(x, Path) else x for x in arguments]
         home = ("--home", on_windows(self.home))
@@ -90,7 +90,7 @@ class WindowsDaemon(Daemon):
         ours = (name for name in self.variables if name.startswith("FRACTALITY_"))
         return {name: self.variables[name] for name in ours}
 
-    def spawn(self, *flags: str) -> "subprocess.Popen[str]":
+    def spawn(self, *flags: str) -> subprocess.Popen[str]:
         """Start `fractality run`. Python needs a pipe, so `cat` writes the log."""
         command = [WINE, "--home", on_windows(self.home), "run", "--port", "0", *flags]
         logging = 'exec "$@" 2> >(exec cat >> "$0")'

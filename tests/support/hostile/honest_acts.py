@@ -2,7 +2,7 @@
 
 import hashlib
 from collections.abc import Callable, Mapping
-from typing import Final, TypeAlias
+from typing import Final
 
 from crdt.graph.commands import (
     DeleteEdge,
@@ -24,7 +24,7 @@ from tests.support.hostile.space import HostileSpace
 from tests.support.replicas.replicas import Device
 from tests.support.replicas.yjs_clients import YjsClient
 
-HonestAct: TypeAlias = Callable[[HostileSpace, Device, str], None]
+type HonestAct = Callable[[HostileSpace, Device, str], None]
 """Takes the key of a node that the device shows."""
 
 

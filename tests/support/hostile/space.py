@@ -16,7 +16,7 @@ from dataclasses import dataclass, field, replace
 from functools import partial
 from pathlib import Path
 from random import Random
-from typing import Final, NamedTuple, TypeVar
+from typing import Final, NamedTuple
 
 import msgspec
 
@@ -52,7 +52,6 @@ MARKS_OF_A_STEP: Final = 8
 MAX_ROUNDS: Final = 20
 TWIN: Final = 49
 """The number of the copy of the hostile device."""
-Result = TypeVar("Result")
 
 
 class Claim(NamedTuple):
@@ -74,7 +73,7 @@ class HostileSpace:
     dice: Random = field(default_factory=Random)
     readers: dict[int, EnvelopeReader] = field(default_factory=dict)
     """By the number of the device whose envelopes they read."""
-    written: dict[str, "Claim"] = field(default_factory=dict)
+    written: dict[str, Claim] = field(default_factory=dict)
     """By mark, what honest devices wrote."""
     excused: set[str] = field(default_factory=set)
     """Marks that a member took away when they were there, as every member may."""
@@ -124,7 +123,7 @@ class HostileSpace:
         self.next_mark += 1
         return chr(self.next_mark - 1)
 
-    def ask(self, device: Device, work: Callable[[Replica], Result]) -> Result:
+    def ask[Result](self, device: Device, work: Callable[[Replica], Result]) -> Result:
         """Let a device do something; an honest one neither fails nor takes long."""
         if device is self.hostile:
             return work(device.replica)

@@ -125,7 +125,7 @@ class History:
     edits: list[Edit] = field(default_factory=list)
     earlier: list[Edit] = field(default_factory=list)
     """The edits before the last rest."""
-    origin: "History | None" = None
+    origin: History | None = None
     """The history of the shared note, which continues when it is shared again."""
     copies_kept: int = 0
     """How many further files of it people have seen and chosen to keep."""

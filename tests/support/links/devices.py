@@ -83,7 +83,7 @@ class Station:
         await self.owner.write_all([PutNode(key=key, label=key * 10) for key in keys])
         await self.owner.run(Replica.seal)
 
-    def status(self, other: "Station") -> PeerStatus:
+    def status(self, other: Station) -> PeerStatus:
         """Return how another station stands to this one."""
         member = self.view.member(other.me)
         assert member is not None
@@ -227,7 +227,7 @@ class Meeting:
     """Two stations with a link, and what is said over it."""
 
     links: tuple[MemoryLink, MemoryLink]
-    tasks: tuple["asyncio.Task[None]", "asyncio.Task[None]"]
+    tasks: tuple[asyncio.Task[None], asyncio.Task[None]]
 
     async def over(self) -> None:
         """Return when both ends are done."""

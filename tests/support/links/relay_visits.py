@@ -5,7 +5,7 @@ from collections import deque
 from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
-from typing import Final, Protocol, TypeAlias, TypeVar
+from typing import Final, Protocol
 
 from aiohttp import web
 
@@ -30,8 +30,7 @@ from transport.relay.relay_address import (
 from transport.relay.visiting import enter, enter_over
 from transport.relay.websocket import WebSocket
 
-Pair: TypeAlias = tuple[Link, Link]
-Result = TypeVar("Result")
+type Pair = tuple[Link, Link]
 SPACE: Final = SpaceId(b"a golden space!!")
 
 RELAY_KEYS: Final = RelayKeys(b"\x11" * 32, b"\x22" * 32)
@@ -40,7 +39,7 @@ RELAY_KEYS: Final = RelayKeys(b"\x11" * 32, b"\x22" * 32)
 class MemorySocket:
     """One end of a WebSocket in memory; a sender waits while two messages wait."""
 
-    other: "MemorySocket"
+    other: MemorySocket
 
     def __init__(self) -> None:
         self.is_closed = False
@@ -93,7 +92,7 @@ class PolicyWithKeys(AccessPolicy, Protocol):
 
 @asynccontextmanager
 async def relay_server(
-    policy: "PolicyWithKeys", entered: Callable[[SpaceId, Link], Awaitable[None]]
+    policy: PolicyWithKeys, entered: Callable[[SpaceId, Link], Awaitable[None]]
 ) -> AsyncIterator[RelayAddress]:
     """Run a relay's server here; each link is open until `entered` returns."""
 
@@ -212,7 +211,7 @@ def policy_for(device: Identity, relay: Identity) -> ModelPolicy:
     return ModelPolicy({SPACE: {device.device}}, keys=keys)
 
 
-async def visited(
+async def visited[Result](
     policy: ModelPolicy, visit: Callable[[MemorySocket], Awaitable[Result]]
 ) -> Result:
     """Return what comes of a visit that does not become a link."""

@@ -1,6 +1,6 @@
 """Sessions at which a test speaks for the peer."""
 
-from typing import Final, TypeVar
+from typing import Final
 
 from crdt.ids import DeviceId, SpaceId
 from transport.space_sync.actions import (
@@ -23,7 +23,6 @@ THIRD: Final = DeviceId(b"\x03" * 16)
 SPACE: Final = SpaceId(bytes(16))
 DIGEST: Final = bytes(64)
 ROSTER: Final = RosterState(bytes(32), (), MemberStatus.MEMBER, MemberStatus.MEMBER)
-Kind = TypeVar("Kind")
 
 
 def hello(vector: dict[DeviceId, int], **changes: object) -> Hello:
@@ -72,7 +71,7 @@ def opened(
     return session
 
 
-def of_kind(actions: list[Action], kind: type[Kind]) -> list[Kind]:
+def of_kind[Kind](actions: list[Action], kind: type[Kind]) -> list[Kind]:
     """Return the actions, frames and news of one kind."""
     found = [*actions]
     found += [each.frame for each in actions if isinstance(each, Send)]  # type: ignore[misc]  # all are looked at alike

@@ -78,7 +78,7 @@ class Relay:
                 return self
         raise AssertionError(self.log)
 
-    def another_process(self, name: str) -> "Relay":
+    def another_process(self, name: str) -> Relay:
         """Return one more process of this relay; start it with `--dsn`."""
         folder = self.folder.with_name(name)
         folder.mkdir()

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
-from typing import Any, TypeAlias
+from typing import Any
 
 from hypothesis import strategies as st
 from msgspec.structs import replace
@@ -21,9 +21,9 @@ from daemon.formats.records import (
     WrittenNode,
 )
 
-NodeFields: TypeAlias = tuple[str, str, dict[str, Any], str, int, int]
+type NodeFields = tuple[str, str, dict[str, Any], str, int, int]
 """label, type, metadata, network, created_ms, updated_ms (0 where made now)"""
-EdgeFields: TypeAlias = tuple[float, dict[str, Any], int]
+type EdgeFields = tuple[float, dict[str, Any], int]
 """weight, metadata, created_ms"""
 
 

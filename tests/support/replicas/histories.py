@@ -1,7 +1,7 @@
 """Histories of commands, valid and refused, on a few nodes with awkward names."""
 
 from dataclasses import dataclass
-from typing import Any, Final, Literal, TypeAlias
+from typing import Any, Final, Literal
 
 from hypothesis import strategies as st
 
@@ -150,8 +150,8 @@ class Write:
     after_ms: int = 1
 
 
-Chore: TypeAlias = Literal["seal", "freeze", "compact", "save index"]
-Step: TypeAlias = Write | Chore
+type Chore = Literal["seal", "freeze", "compact", "save index"]
+type Step = Write | Chore
 
 writes = st.builds(
     Write,

@@ -6,7 +6,6 @@ from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path, PurePath
-from typing import TypeVar
 
 from crdt.errors import NotFoundError
 from crdt.graph.commands import Executable, ResolveConflict
@@ -40,7 +39,6 @@ from tests.support.replicas.replicas import Device
 from transport.file_sync.fetching import WantedFile
 from transport.file_sync.frames import FileHash
 
-Answer = TypeVar("Answer")
 _ROUNDS = 40
 _NOBODY = 65534
 
@@ -329,7 +327,7 @@ class Mirrored:
         target.parent.mkdir(parents=True, exist_ok=True)
         target.write_bytes(text.encode())
 
-    def _in_owner(self, task: Callable[[Replica], Answer]) -> Answer:
+    def _in_owner[Answer](self, task: Callable[[Replica], Answer]) -> Answer:
         self._tick()
         self.round_trips += 1
         answer = task(self.replica)

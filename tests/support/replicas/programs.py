@@ -90,7 +90,7 @@ class Desk:
             self.one.write(page.path, page.text)
         self.pages = dict(branch)
 
-    def syncthing(self, giver: "Desk") -> None:
+    def syncthing(self, giver: Desk) -> None:
         """Bring the files of another device, with their times, and then delete."""
         for who, page in giver.pages.items():
             known = self.pages.get(who)

@@ -13,7 +13,7 @@ class YjsClient:
     """A document like that of an editor in a browser."""
 
     client_id: int
-    document: "Doc[Any]" = field(init=False)
+    document: Doc[Any] = field(init=False)
 
     def __post_init__(self) -> None:
         """Begin with an empty document."""

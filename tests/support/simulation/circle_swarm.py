@@ -40,17 +40,17 @@ BENIGN: Final = {CircleEnd.STOPPED, CircleEnd.PEER_LEFT, CircleEnd.STALLED}
 class CircleDevice(SimMachine["CircleProcess"]):
     """One device of a simulated circle."""
 
-    def __init__(self, swarm: "CircleSwarm", number: int) -> None:
+    def __init__(self, swarm: CircleSwarm, number: int) -> None:
         super().__init__(swarm.net, DeviceId(sha256(number.to_bytes()).digest()[:16]))
         self.swarm: Final = swarm
         self.records: Final = SimRecords(number)
 
     @property
-    def sessions(self) -> "Mapping[DeviceId, SimCircleSession]":
+    def sessions(self) -> Mapping[DeviceId, SimCircleSession]:
         """The newest session with each peer."""
         return {} if self.process is None else self.process.sessions
 
-    def boot(self) -> "CircleProcess":
+    def boot(self) -> CircleProcess:
         return CircleProcess(self)
 
     def make(self, kind: ItemKind, size: int) -> None:

@@ -5,7 +5,7 @@ nobody is given more than was agreed.
 """
 
 from collections.abc import Callable, Mapping, Sequence
-from typing import Final, Generic, Protocol, TypeVar
+from typing import Final, Protocol
 
 from crdt.ids import DeviceId, SpaceId
 from tests.support.simulation.network import SimLink, SimNet
@@ -42,7 +42,6 @@ from transport.space_sync.session import SyncSession
 NOON_MS: Final = 1_800_000_000_000
 HOURS_MS: Final = 5 * 3_600_000
 SPACE: Final = SpaceId(b"space of a swarm")
-Replica = TypeVar("Replica", bound=SimReplica)
 Twist = Callable[[Frame], list[Frame]]
 """What a dishonest device makes of a frame that it should send."""
 
@@ -71,7 +70,7 @@ class Judge(Protocol):
         """Fail if a session had no reason to end."""
 
 
-class SimDevice(SimMachine["SpaceProcess[Replica]"], Generic[Replica]):
+class SimDevice[Replica: SimReplica](SimMachine["SpaceProcess[Replica]"]):
     """One device of a swarm."""
 
     def __init__(self, net: SimNet, judge: Judge, replica: Replica) -> None:
@@ -83,11 +82,11 @@ class SimDevice(SimMachine["SpaceProcess[Replica]"], Generic[Replica]):
         self.twist: Twist | None = None
 
     @property
-    def sessions(self) -> "Mapping[DeviceId, SpaceSession[Replica]]":
+    def sessions(self) -> Mapping[DeviceId, SpaceSession[Replica]]:
         """The newest session with each peer."""
         return {} if self.process is None else self.process.sessions
 
-    def boot(self) -> "SpaceProcess[Replica]":
+    def boot(self) -> SpaceProcess[Replica]:
         return SpaceProcess(self)
 
     def crash(self) -> None:
@@ -114,7 +113,7 @@ class SimDevice(SimMachine["SpaceProcess[Replica]"], Generic[Replica]):
             self.process.roster_changed()
 
 
-class SpaceProcess(SimProcess, Generic[Replica]):
+class SpaceProcess[Replica: SimReplica](SimProcess):
     """A session on each link, of which the newest with a peer hears what is new."""
 
     def __init__(self, device: SimDevice[Replica]) -> None:
@@ -156,7 +155,7 @@ class SpaceProcess(SimProcess, Generic[Replica]):
                     self.checkpoint_over()
 
 
-class SpaceSession(Generic[Replica]):
+class SpaceSession[Replica: SimReplica]:
     """One session, and the replica as it sees it."""
 
     def __init__(self, process: SpaceProcess[Replica], link: SimLink) -> None:

@@ -9,7 +9,7 @@ import hashlib
 import random
 from collections.abc import Awaitable, Callable, Sequence
 from dataclasses import dataclass, field
-from typing import Final, TypeVar
+from typing import Final
 
 from crdt.envelopes.confirmation import Confirmation
 from crdt.ids import DeviceId, SpaceId
@@ -28,7 +28,6 @@ from transport.folder_sync.sealed_file import folder_keys
 from transport.folder_sync.writing import ErasedFiles
 from transport.space_sync.actions import MemberStatus
 
-Found = TypeVar("Found")
 SPACE: Final = SpaceId(b"simulated space!")
 PARTS: Final = 3
 """Parts of a checkpoint in one file."""
@@ -148,7 +147,7 @@ class SimPort:
         return covered
 
 
-async def at_once(job: Callable[[], Found]) -> Found:
+async def at_once[Found](job: Callable[[], Found]) -> Found:
     """Run a job that blocks right here: nothing blocks in a simulation."""
     return job()
 
@@ -156,7 +155,7 @@ async def at_once(job: Callable[[], Found]) -> Found:
 class Machine:
     """A device with its copy of the folder."""
 
-    def __init__(self, swarm: "FolderSwarm", number: int, replica: SimReplica) -> None:
+    def __init__(self, swarm: FolderSwarm, number: int, replica: SimReplica) -> None:
         """Begin with an empty folder."""
         self.number = number
         self.replica = replica

@@ -11,13 +11,12 @@ Rules of this file:
 import asyncio
 from collections.abc import Coroutine
 from selectors import SelectorKey, SelectSelector
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 MAX_LOOKS: Final = 100_000
 """So often the time may be asked for in one turn of the loop."""
 MAX_TURNS: Final = 100_000
 """So often the loop may turn at one moment."""
-Result = TypeVar("Result")
 
 
 class _Clock(SelectSelector):
@@ -73,7 +72,7 @@ class SimLoop(asyncio.SelectorEventLoop):
             raise context.get("exception") or AssertionError(context["message"])
 
 
-def simulate(main: Coroutine[Any, Any, Result]) -> Result:
+def simulate[Result](main: Coroutine[Any, Any, Result]) -> Result:
     """Run a coroutine, and all that it begins, in simulated time."""
     with asyncio.Runner(debug=False, loop_factory=SimLoop) as runner:
         return runner.run(main)

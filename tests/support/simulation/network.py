@@ -11,7 +11,7 @@ from collections import deque
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import partial
-from typing import Final, TypeAlias
+from typing import Final
 
 from crdt.ids import DeviceId
 from daemon.sync.connections.calling import Reached
@@ -22,7 +22,7 @@ from transport.links.chunks import Channel
 
 MAX_DELAY_MS: Final = 300
 BYTES_PER_MS: Final = 100_000
-Ends: TypeAlias = tuple[DeviceId, DeviceId]
+type Ends = tuple[DeviceId, DeviceId]
 """Two devices, the lower id first."""
 
 
@@ -76,7 +76,7 @@ class SimNet:
         """Let nothing arrive between two devices for some time."""
         self.ways[ends(one, other)].silent_until_ms = self.now_ms + milliseconds
 
-    def link(self, one: DeviceId, other: DeviceId) -> "tuple[SimLink, SimLink]":
+    def link(self, one: DeviceId, other: DeviceId) -> tuple[SimLink, SimLink]:
         """Return the end of a new link that device `one` holds, and that of `other`."""
         return SimWire(self, one, other).links
 

@@ -8,7 +8,7 @@ import asyncio
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Sequence
 from contextlib import suppress
-from typing import Final, Generic, TypeVar
+from typing import Final
 
 from crdt.errors import PeerError
 from crdt.ids import DeviceId
@@ -23,7 +23,6 @@ from transport.link import Link, LinkClosedError
 
 ADDRESS: Final = Address("10.0.0.1", 7411)
 """Where a device is, as far as its peers know; only the simulation knows the way."""
-Result = TypeVar("Result")
 
 
 class SimProcess(ABC):
@@ -59,7 +58,7 @@ class SimProcess(ABC):
             wire.cut()
         self._task.cancel()
 
-    async def ask(self, work: Callable[[], Result]) -> Result:
+    async def ask[Result](self, work: Callable[[], Result]) -> Result:
         """Let the store do something, when it has done what it was asked before.
 
         It does so even if nobody waits for it any more.
@@ -108,10 +107,7 @@ class SimProcess(ABC):
             raise
 
 
-P = TypeVar("P", bound=SimProcess)
-
-
-class SimMachine(ABC, Generic[P]):
+class SimMachine[P: SimProcess](ABC):
     """A device, of which a crash leaves what is durable."""
 
     def __init__(self, net: SimNet, me: DeviceId) -> None:

@@ -1,13 +1,13 @@
 """What a simulated device needs of the replica that survives its crashes."""
 
 from collections.abc import Mapping, Sequence
-from typing import Protocol, TypeAlias
+from typing import Protocol
 
 from crdt.ids import DeviceId
 from transport.space_sync.actions import Holdings, MemberStatus, RosterState
 from transport.space_sync.frames import RefusalCode
 
-New: TypeAlias = tuple[DeviceId, int, bytes]
+type New = tuple[DeviceId, int, bytes]
 """An envelope that became durable: its device, number and bytes."""
 
 

@@ -2,11 +2,11 @@
 
 from collections.abc import Mapping, Sequence
 from functools import partial
-from typing import Final, Generic
+from typing import Final
 
 from crdt.ids import DeviceId
 from crdt.vectors import count_missing
-from tests.support.simulation.device import Replica, SimDevice
+from tests.support.simulation.device import SimDevice, SimReplica
 from tests.support.simulation.swarm import Swarm
 from transport.space_sync.actions import EndCause
 from transport.space_sync.states import State
@@ -23,7 +23,7 @@ BENIGN_CAUSES: Final = {
 """Why sessions among honest devices may end."""
 
 
-class SpaceSwarm(Swarm[SimDevice[Replica]], Generic[Replica]):
+class SpaceSwarm[Replica: SimReplica](Swarm[SimDevice[Replica]]):
     """Some devices of a space."""
 
     def __init__(self, seed: int, replicas: Sequence[Replica]) -> None:

@@ -10,7 +10,7 @@ from abc import ABC, abstractmethod
 from collections.abc import Callable, Coroutine, Sequence
 from functools import wraps
 from itertools import combinations
-from typing import Any, Final, Generic, TypeAlias, TypeVar
+from typing import Any, Final
 
 import pytest
 
@@ -23,8 +23,7 @@ SEED: Final = os.environ.get("SWARM_SEED")
 BAD_MS: Final = 5000
 """How long trouble lasts."""
 LOOK_MS: Final = 250
-Device = TypeVar("Device", bound=SimMachine[Any])
-Schedule: TypeAlias = Callable[[int], Coroutine[Any, Any, None]]
+type Schedule = Callable[[int], Coroutine[Any, Any, None]]
 """What happens to a swarm; all that is random follows from the seed."""
 
 
@@ -56,7 +55,7 @@ async def pass_time(milliseconds: float) -> None:
     await asyncio.sleep(milliseconds / 1000)
 
 
-class Swarm(ABC, Generic[Device]):
+class Swarm[Device: SimMachine[Any]](ABC):
     """Devices in a simulated network, whatever they exchange."""
 
     def __init__(self, seed: int) -> None:

@@ -2,7 +2,6 @@
 
 import asyncio
 from collections.abc import AsyncIterator
-from typing import TypeAlias
 
 import pytest
 
@@ -12,7 +11,7 @@ from tests.support.links.relay_visits import relay_pair, relay_pair_over_http
 from transport.link import MAX_FRAME_BYTES, Link, LinkClosedError, LinkEnd
 from transport.links.switchboard import Switchboard
 
-Pair: TypeAlias = tuple[Link, Link]
+type Pair = tuple[Link, Link]
 
 
 @pytest.fixture(params=["memory", "webrtc", "relay", "relay over HTTP"])

@@ -3,7 +3,7 @@
 import textwrap
 from collections.abc import Callable, Sequence
 from functools import partial
-from typing import Final, TypeVar
+from typing import Final
 
 import click
 
@@ -23,7 +23,6 @@ from daemon.cli.session import Session, pass_session
 from daemon.cli.text import many, safe_block, safe_line
 from daemon.client import Document
 
-_Command = TypeVar("_Command", bound=Callable[..., None])
 _REASONS: Final = {
     "too_long": "cannot be posted: longer than 280 bytes",
     "not_one_line": "cannot be posted: empty, or with a character that is not allowed",
@@ -45,7 +44,7 @@ _COLUMNS: Final = (
 )
 
 
-def _choosing_notes(command: _Command) -> _Command:
+def _choosing_notes[Command: Callable[..., None]](command: Command) -> Command:
     """Add the options that posting and withdrawing share."""
     options = (
         click.option(

@@ -108,7 +108,7 @@ def join(
     name: str | None,
     is_again: bool,
     may_use_internet: bool,
-    key_source: "KeySource | None",
+    key_source: KeySource | None,
 ) -> None:
     """Join your other devices, using the CODE that 'fractality pair' shows on one.
 
@@ -168,11 +168,11 @@ def _join_without_daemon(
     code: str,
     endpoint: str | None,
     name: str | None,
-    key_source: "KeySource | None",
+    key_source: KeySource | None,
     *,
     is_again: bool,
     may_use_internet: bool,
-) -> "JoinResult":
+) -> JoinResult:
     """Join with a home for which no daemon is running."""
     # These imports are slow, and other commands should not wait for them.
     from daemon.core.event_loop import run_measured
@@ -193,7 +193,7 @@ def _join_without_daemon(
     config = read_config() if servers else Config()
     internet = Internet(config, home, read_config, lambda: time.time_ns() // 1_000_000)
 
-    async def run() -> "JoinResult":
+    async def run() -> JoinResult:
         async with internet:
             needed = [] if clients_for(internet, link.addresses) else servers
             if agrees_to_servers(needed, may_use_internet=may_use_internet):
@@ -278,7 +278,7 @@ def _wait_until_served(session: Session, device: str) -> None:
     )
 
 
-def _print_joined(session: Session, made: "JoinResult") -> None:
+def _print_joined(session: Session, made: JoinResult) -> None:
     if session.as_json:
         print_json(
             {

@@ -136,7 +136,7 @@ def undo_takedown(session: Session, /, *, takedown: str, **place: Any) -> None:
     _tell(session, done, f"This {done.kind} is allowed again: {safe_line(done.name)}")
 
 
-def _tell(session: Session, done: "Takedown", sentence: str) -> None:
+def _tell(session: Session, done: Takedown, sentence: str) -> None:
     if session.as_json:
         print_json(_document(done))
         return
@@ -145,7 +145,7 @@ def _tell(session: Session, done: "Takedown", sentence: str) -> None:
         hint(f"To undo this: fractality relay undo-takedown {done.id}")
 
 
-def _document(decision: "Takedown") -> dict[str, object]:
+def _document(decision: Takedown) -> dict[str, object]:
     return {
         "id": decision.id,
         "kind": decision.kind.value,
@@ -156,10 +156,10 @@ def _document(decision: "Takedown") -> dict[str, object]:
     }
 
 
-def _row(decision: "Takedown") -> list[str]:
+def _row(decision: Takedown) -> list[str]:
     what = safe_line(decision.name) + ", with its circles" * decision.takes_circles
     return [decision.id, f"{_time(decision):%Y-%m-%d}", decision.kind.value, what]
 
 
-def _time(decision: "Takedown") -> datetime:
+def _time(decision: Takedown) -> datetime:
     return datetime.fromtimestamp(decision.changed_ms / 1000, UTC)

@@ -268,7 +268,7 @@ def needing_packages() -> Iterator[None]:
         raise
 
 
-def _welcome(host: str, relay: "RunningRelay", *, is_behind_proxy: bool) -> None:
+def _welcome(host: str, relay: RunningRelay, *, is_behind_proxy: bool) -> None:
     """Print how to add the relay, and notify systemd that it is ready."""
     shown = "HOST" if host in {_EVERYWHERE, "::"} else host
     address = "https://HOST" if is_behind_proxy else f"{shown}:{relay.port}"

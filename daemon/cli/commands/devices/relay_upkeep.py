@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 from pathlib import Path
-from typing import TYPE_CHECKING, Any, Final, TypeVar
+from typing import TYPE_CHECKING, Any, Final
 
 import click
 
@@ -11,7 +11,6 @@ from daemon.cli.commands.devices.relay_running import default_folder, needing_pa
 if TYPE_CHECKING:
     from relay.upkeep.backup_folder import BackupContents
 
-Command = TypeVar("Command", bound=Callable[..., Any])
 RELAY_VARIABLES: Final = {"auto_envvar_prefix": "FRACTALITY_RELAY"}
 _DSN_HELP: Final = (
     "PostgreSQL database, as for 'relay run'. Prefer FRACTALITY_RELAY_DSN."
@@ -24,7 +23,7 @@ _OPEN_CIRCLES_WARNING: Final = (
 )
 
 
-def place_options(command: Command) -> Command:
+def place_options[Command: Callable[..., Any]](command: Command) -> Command:
     """Add the options that say where a relay keeps everything."""
     folder = click.Path(path_type=Path, file_okay=False)
     for option in (
@@ -129,6 +128,6 @@ def distribute_relay(*, dsn: str, open_circles: bool) -> None:
     )
 
 
-def _sizes(contents: "BackupContents") -> str:
+def _sizes(contents: BackupContents) -> str:
     rows = sum(each.rows for each in contents.tables.values())
     return f"{len(contents.tables)} tables with {rows:,} row{'s' * (rows != 1)}"

@@ -3,7 +3,7 @@
 import html
 from collections.abc import Iterable, Iterator
 from datetime import UTC, datetime
-from typing import Final, Literal, TypeAlias
+from typing import Final, Literal
 
 import click
 
@@ -50,7 +50,7 @@ _MARKS: Final = ("<mark>", "</mark>")
 _SHOWN: Final = 200
 """The number of characters of a passage that are printed."""
 
-_Direction: TypeAlias = Literal["out", "in", "both"]
+type _Direction = Literal["out", "in", "both"]
 
 
 @click.command(short_help="Show notes.")

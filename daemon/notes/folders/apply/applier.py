@@ -5,7 +5,7 @@ a crash could leave two baseline entries with the same path.
 """
 
 from collections.abc import Collection, Iterable, Sequence
-from typing import Final, TypeVar
+from typing import Final
 
 from msgspec.structs import replace
 
@@ -36,7 +36,6 @@ from daemon.notes.folders.reconcile.actions import (
 )
 from daemon.notes.folders.reconcile.states import FolderNodes, Scanned
 
-_Action = TypeVar("_Action")
 _FREEING: Final = (MoveFile, FileMoved, RemoveFile, Forget)
 
 
@@ -67,7 +66,7 @@ class PlanApplier:
     ) -> Followup:
         """Execute a plan; return the files and nodes for the next round to check."""
 
-        def of(kind: type[_Action]) -> list[_Action]:
+        def of[Action](kind: type[Action]) -> list[Action]:
             return [each for each in actions if isinstance(each, kind)]
 
         blocked = self.to_disk.blocked

@@ -10,7 +10,6 @@ import stat
 from collections.abc import Callable
 from enum import Enum, auto
 from pathlib import Path
-from typing import TypeAlias
 
 import msgspec
 
@@ -55,7 +54,7 @@ class PathObstacle(msgspec.Struct, frozen=True):
     reason: str
 
 
-PathVerdict: TypeAlias = SkipRule | PathObstacle | None
+type PathVerdict = SkipRule | PathObstacle | None
 """Why a path does not sync; None if the file is read, or the folder entered."""
 
 

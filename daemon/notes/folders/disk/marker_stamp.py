@@ -2,12 +2,11 @@
 
 import os
 from pathlib import Path
-from typing import TypeAlias
 
 from daemon.formats.folder_marker import MARKER_FILE
 from fractality_client import platform
 
-MarkerStamp: TypeAlias = tuple[int, int]
+type MarkerStamp = tuple[int, int]
 """A marker's inode and change time. Renaming its folder keeps both; copying doesn't."""
 
 

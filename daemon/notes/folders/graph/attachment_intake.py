@@ -3,7 +3,7 @@
 import hashlib
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import partial
-from typing import Final, Protocol, TypeAlias
+from typing import Final, Protocol
 
 from msgspec.structs import replace
 
@@ -41,8 +41,8 @@ from daemon.notes.folders.reconcile.versions import (
 )
 from daemon.notes.free_keys import file_key
 
-_Result: TypeAlias = BaselineEntry | NodeKey | FractalityError
-_Changes: TypeAlias = dict[NodeKey, StoredAttachment]
+type _Result = BaselineEntry | NodeKey | FractalityError
+type _Changes = dict[NodeKey, StoredAttachment]
 """The attachments to write, by node key."""
 _MERGES: Final = "+"
 """The suffix of a folder's version counter for merges and copies. Its plain counter

@@ -47,7 +47,7 @@ class StoredAttachment(msgspec.Struct, frozen=True):
 
     path: str
     mark: FileMark
-    mode: int | None
+    mode: int
     file: DescribedFile
     item: str
     """The path within the source, used if a new node is created."""

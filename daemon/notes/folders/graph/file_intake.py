@@ -9,7 +9,7 @@ itself.
 from collections.abc import Callable, Container, Iterator, Sequence
 from contextlib import contextmanager
 from functools import partial
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 from msgspec.structs import replace
@@ -66,7 +66,7 @@ _SITTING_MS: Final = 3_600_000
 """Edits of a note within this interval add energy (a pulse) only once."""
 _BY_HAND: Final = 3
 """If more files than this change at once, a program did it, and they get no pulse."""
-_Result: TypeAlias = BaselineEntry | NodeKey | RefusedError
+type _Result = BaselineEntry | NodeKey | RefusedError
 
 
 class _Staged(msgspec.Struct, frozen=True):

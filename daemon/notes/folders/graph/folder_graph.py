@@ -16,7 +16,7 @@ from collections.abc import (
 from functools import partial
 from itertools import filterfalse
 from types import MappingProxyType
-from typing import Final, TypeVar
+from typing import Final
 
 from msgspec.structs import replace
 
@@ -97,8 +97,6 @@ from daemon.notes.links.linker import GetLinker
 from daemon.notes.links.placeholders import needed_again
 from daemon.notes.moving.obsidian import VaultSettings
 from daemon.notes.moving.places import share_settings
-
-Answer = TypeVar("Answer")
 
 
 class FolderGraph:
@@ -265,7 +263,7 @@ class FolderGraph:
             lambda e: Successors(linker(e), now_ms).merge(key, edit, own)
         )
 
-    def read(self, question: Callable[[Replica], Answer]) -> Answer:
+    def read[Answer](self, question: Callable[[Replica], Answer]) -> Answer:
         return self._in_owner(question)
 
     @property

@@ -4,7 +4,6 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 from functools import partial
 from itertools import islice, pairwise
-from typing import TypeAlias
 
 from crdt.graph.ancestry import MAX_VERSIONS
 from crdt.graph.origin import former_items, item_tag, origin_of
@@ -16,7 +15,7 @@ from crdt.replica.replica import Replica
 from crdt.store.devices import OWN_DEVICE
 from daemon.notes.folders.graph.first_meetings import past_versions
 
-FormerHolders: TypeAlias = dict[str, list[Node]]
+type FormerHolders = dict[str, list[Node]]
 """Nodes by the `item_tag` of each path that they have left; the last changed first."""
 
 

@@ -6,7 +6,6 @@ from collections import defaultdict
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import partial
-from typing import TypeAlias
 
 from crdt.graph.opaque_keys import opaque_key
 from crdt.graph.origin import (
@@ -42,7 +41,7 @@ from daemon.notes.folders.notes_disk import NotesDisk
 from daemon.notes.folders.reconcile.versions import had_file
 from daemon.notes.imports.renames import BY_LINES, similar
 
-BasedFile: TypeAlias = tuple[BaselineEntry, bytes | None]
+type BasedFile = tuple[BaselineEntry, bytes | None]
 """The baseline entry of a note with its content, which is None if that is unknown."""
 
 

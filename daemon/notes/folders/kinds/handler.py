@@ -1,7 +1,7 @@
 """The interface that each kind of file implements for the sync cycle."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from typing import Protocol, TypeAlias
+from typing import Protocol
 
 import msgspec
 
@@ -32,7 +32,7 @@ class TakenFile(msgspec.Struct, frozen=True):
     is_stored: bool = True
 
 
-TakeResult: TypeAlias = TakenFile | NodeKey | FractalityError
+type TakeResult = TakenFile | NodeKey | FractalityError
 """The outcome of merging a file into the graph: its baseline entry, the key of another
 node that now owns the file, or an error.
 """
@@ -60,4 +60,4 @@ class FileHandler(Protocol):
         """Return the digest or mark that proves a file unchanged since the baseline."""
 
 
-Handlers: TypeAlias = Mapping[SyncKind, FileHandler]
+type Handlers = Mapping[SyncKind, FileHandler]

@@ -2,7 +2,7 @@
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Container, Iterable, Sequence
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 from msgspec.structs import replace
@@ -41,7 +41,7 @@ class LedgerFrame(msgspec.Struct, frozen=True, array_like=True):
     records: Sequence[LedgerRecord]
 
 
-NodeRecords: TypeAlias = list[tuple[LedgerFrame, LedgerRecord]]
+type NodeRecords = list[tuple[LedgerFrame, LedgerRecord]]
 """The records of one node, oldest first."""
 
 

@@ -18,7 +18,7 @@ from crdt.replica.replica import Replica
 from crdt.store.erasures import read_erased
 from crdt.store.sources.notes_folders import BaselineEntry
 from crdt.vectors import VersionVector, merged
-from daemon.notes.folders.in_owner import Answer, InOwner, in_groups
+from daemon.notes.folders.in_owner import InOwner, in_groups
 from daemon.notes.folders.ledger.frames import (
     LedgerFrame,
     LedgerRecord,
@@ -68,7 +68,7 @@ class FolderLedger:
         """The last frame, as of the first use."""
         return next(reversed(self.read()), None)
 
-    def in_owner(self, task: Callable[[Replica], Answer]) -> Answer:
+    def in_owner[Answer](self, task: Callable[[Replica], Answer]) -> Answer:
         """Run a task in the owner thread, and then append the frames that it noted."""
         try:
             return self._in_owner(task)

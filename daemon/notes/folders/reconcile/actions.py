@@ -1,7 +1,5 @@
 """The actions that a plan can contain, which the package `apply` executes."""
 
-from typing import TypeAlias
-
 import msgspec
 
 from crdt.ids import NodeKey
@@ -101,7 +99,7 @@ class LeaveOut(msgspec.Struct, frozen=True):
     """The node, if the problem is that its file cannot be created."""
 
 
-FileAction: TypeAlias = (
+type FileAction = (
     TakeFile
     | WriteFile
     | MoveFile

@@ -2,7 +2,6 @@
 
 from collections.abc import Callable, Container, Mapping
 from enum import Enum, auto
-from typing import TypeAlias
 
 import msgspec
 
@@ -45,7 +44,7 @@ class NodeNow(msgspec.Struct, frozen=True):
     conflicts: tuple[str, ...] = ()
     """The names of its conflict records."""
 
-    def has_new_name(self, before: "NodeNow | None") -> bool:
+    def has_new_name(self, before: NodeNow | None) -> bool:
         """Whether its file was renamed, or an existing node got its first file."""
         if before is None:
             return not self.is_born_as_file
@@ -94,7 +93,7 @@ class FolderNodes:
         return [each for each in self.named(item) if each.item == item]
 
 
-Scanned: TypeAlias = Mapping[str, FileNow | None]
+type Scanned = Mapping[str, FileNow | None]
 """The current state of each path that may have changed; None if there is no file."""
 
 

@@ -7,7 +7,7 @@ docs/protocol/files.md.
 
 from collections.abc import Iterable
 from enum import Enum, auto
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -16,7 +16,7 @@ from crdt.store.sources.notes_folders import BaselineEntry
 from daemon.attachments.described import MAX_COUNTER, DescribedFile
 from daemon.notes.folders.reconcile.states import FileNow
 
-FileVersion: TypeAlias = dict[str, int]
+type FileVersion = dict[str, int]
 _HASH_BYTES: Final = 32
 _MOST_COUNTERS: Final = 64
 """The most counters in a version vector. Dropping the oldest may cause a needless

@@ -152,7 +152,7 @@ class Notes(msgspec.Struct):
 
         return tar.write(self._read())
 
-    def _read(self) -> Iterator["ArchivedFile | StreamedFile | RecordFailure"]:
+    def _read(self) -> Iterator[ArchivedFile | StreamedFile | RecordFailure]:
         from daemon.formats.records import RecordFailure
         from daemon.formats.tar import ArchivedFile, StreamedFile
 

@@ -8,7 +8,7 @@ import weakref
 import zipfile
 from collections.abc import Iterator
 from pathlib import Path, PurePosixPath
-from typing import IO, Final, TypeAlias, cast
+from typing import IO, Final, cast
 
 import msgspec
 
@@ -40,7 +40,7 @@ _MAX_INNER_RATIO: Final = 10
 _MACINTOSH: Final = "__MACOSX"
 """A folder that macOS adds to archives; it has no notes."""
 _UTF8_NAME: Final = 0x800
-_Member: TypeAlias = tuple[zipfile.ZipFile, zipfile.ZipInfo]
+type _Member = tuple[zipfile.ZipFile, zipfile.ZipInfo]
 
 
 class _ZippedNotes(Notes, weakref=True):

@@ -45,7 +45,7 @@ function sectionOf(node: SyntaxNode, doc: Text): Section | null {
     shown = shown.prevSibling;
   }
   if (node.name !== "ListItem") {
-    for (let next: SyntaxNode | null = first; next && levelOf(next) > levelOf(node); ) {
+    for (let next: SyntaxNode | null = first; next && levelOf(next) > levelOf(node);) {
       [last, next] = [next, next.nextSibling];
     }
   }

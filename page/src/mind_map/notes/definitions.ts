@@ -52,7 +52,7 @@ export function definitionsFor(part: string, { text, definitions }: Structure): 
 /** A footnote that is used may use further definitions. */
 function usedBy(user: string, text: string, definitions: readonly Definition[]): Definition[] {
   const used = new Set<Definition>();
-  for (let rest = user; rest !== ""; ) {
+  for (let rest = user; rest !== "";) {
     const said = folded(rest);
     const found = definitions.filter(
       (each) => !used.has(each) && said.includes(folded(each.label)),

@@ -38,7 +38,9 @@ async def test_vectors_are_close_and_independent_of_their_batch(model):
         assert embedder.life.tag == model.tag
     assert fast != exact
     # Subtracting a centre shortens a vector, but not its error.
-    assert min(map(similarity, fast, exact)) >= (9_600 if model.centre else 9_800)
+    assert min(map(similarity, fast, exact, strict=False)) >= (
+        9_600 if model.centre else 9_800
+    )
     assert alone == fast[: len(TEXTS)]
 
 

@@ -1,7 +1,6 @@
 """The living graph in memory against plain dicts and lists."""
 
 from dataclasses import dataclass, field
-from typing import TypeAlias
 
 import pytest
 from hypothesis import given
@@ -14,7 +13,7 @@ from crdt.index.graph_index import GHOST, TRASHED, VISIBLE, GraphIndex
 from crdt.index.key_table import KeyTable
 from tests.support.replicas.histories import KEYS
 
-EdgeRow: TypeAlias = tuple[int, str, int]
+type EdgeRow = tuple[int, str, int]
 """(source number, type, target number)"""
 TYPES = ("child", "", "x", "日本")
 

@@ -1,7 +1,6 @@
 """The most energetic nodes near a node, against a plain statement of the rule."""
 
 import math
-from typing import TypeAlias
 
 import pytest
 from hypothesis import given
@@ -20,7 +19,7 @@ from crdt.index.nearness import (
 )
 
 NODES = 8
-Link: TypeAlias = tuple[int, int, float]
+type Link = tuple[int, int, float]
 links = st.lists(
     st.tuples(
         st.integers(1, NODES),

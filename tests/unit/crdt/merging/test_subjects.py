@@ -2,7 +2,7 @@
 
 import random
 import re
-from itertools import permutations
+from itertools import permutations, starmap
 
 import pytest
 
@@ -143,7 +143,7 @@ def test_an_edit_stays_with_its_item_in_front_matter(seed):
         )
         item = "  - name: {}\n    vegan: true\n    has: {}\n    ordered: false\n".format
         *texts, wanted = (
-            f"---\nmenu:\n{''.join(map(item, each, each.values()))}---\nText\n"
+            f"---\nmenu:\n{''.join(starmap(item, each.items()))}---\nText\n"
             for each in versions
         )
         for merged in both_orders(*texts):

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Sequence
 from contextlib import ExitStack
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any, Final, TypeAlias
+from typing import Any, Final
 
 from hypothesis import example, given, settings
 from hypothesis import strategies as st
@@ -112,7 +112,7 @@ meetings = st.builds(
     st.booleans(),
     st.booleans(),
 )
-Event: TypeAlias = tuple[int, Write] | Meeting
+type Event = tuple[int, Write] | Meeting
 events = st.tuples(st.integers(0, DEVICES - 1), writes) | meetings
 all_ways = st.permutations(
     [(a, b) for a in range(DEVICES) for b in range(DEVICES) if a != b]

@@ -26,7 +26,7 @@ def test_a_device_that_heard_a_thief_first_says_so():
         "split_honest",
         "exchange",
     )
-    steps = tuple(map(Step, (18, 20, 21, 29, 30), names))
+    steps = tuple(map(Step, (18, 20, 21, 29, 30), names, strict=False))
 
     assert broken_law(Trial(525, 3, steps)) is None
 
@@ -34,6 +34,6 @@ def test_a_device_that_heard_a_thief_first_says_so():
 def test_a_device_that_a_thief_has_split_joins_again_with_its_text():
     """It counts itself a member, and so has given its own changes other ids."""
     names = "split_honest", "exchange", "removal", "type_text", "exchange"
-    steps = tuple(map(Step, (1, 26, 27, 33, 36), names))
+    steps = tuple(map(Step, (1, 26, 27, 33, 36), names, strict=False))
 
     assert broken_law(Trial(962, 5, steps)) is None

@@ -89,9 +89,9 @@ def test_many_edits_take_linear_work(device, monkeypatch, is_deep):
     reads, read = [], WriteBatch.edge
     monkeypatch.setattr(WriteBatch, "edge", lambda b, n: reads.append(n) or read(b, n))
 
-    edit(device, *map(AddTopic, keys, keys, above, ["t0"] * len(keys)))
+    edit(device, *map(AddTopic, keys, keys, above, ["t0"] * len(keys), strict=False))
     assert len(mind_map(device).topics) == len(keys) + 2
-    edit(device, *map(MoveTopic, keys, above, [ROOT] * len(keys)))
+    edit(device, *map(MoveTopic, keys, above, [ROOT] * len(keys), strict=False))
     undo(device)
     edit(device, DeleteTopic("a", ROOT))
 

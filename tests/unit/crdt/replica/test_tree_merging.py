@@ -146,7 +146,7 @@ def test_edits_in_turn_need_no_repair():
         do(laptop, "move a r b; plain c a; delete a b; undo; move c a b; link a c")
         settle([laptop, phone])
         keys = [f"t{number}" for number in range(300)]
-        edit(laptop, *map(AddTopic, keys, keys, ["e", *keys]))
+        edit(laptop, *map(AddTopic, keys, keys, ["e", *keys], strict=False))
         settle([laptop, phone])
         do(laptop, "delete a b")
         envelopes = missing(laptop, phone)

@@ -4,7 +4,7 @@ import random
 from collections.abc import Iterator
 from contextlib import contextmanager
 from copy import deepcopy
-from typing import Final, TypeAlias
+from typing import Final
 
 import pytest
 from hypothesis import example, given, settings
@@ -19,7 +19,7 @@ from crdt.yjs.profile import EDGES, NODES
 from tests.support.replicas.replicas import STORE_KEY, scratch_folder
 
 CLIENT: Final = 7
-Model: TypeAlias = dict[ShardNumber, dict[tuple[str, str], str]]
+Model = dict[ShardNumber, dict[tuple[str, str], str]]
 """Values by shard, map and key."""
 
 numbers = st.integers(0, 2).map(ShardNumber)

@@ -48,7 +48,7 @@ class Session:
             self.updates.append((CLIENTS[who], update))
             self.whole.apply_update(update)
 
-    def _edit(self, document: "Doc[Any]", client: int, edit: tuple[int, ...]) -> None:
+    def _edit(self, document: Doc[Any], client: int, edit: tuple[int, ...]) -> None:
         what, where, length = edit
         text: Text = document.get("t", type=Text)
         size = len(str(text))

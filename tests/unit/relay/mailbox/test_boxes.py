@@ -70,7 +70,7 @@ class Relay:
     @asynccontextmanager
     async def entered(
         self, place: BoxPlace = PLACE, *, is_own: bool = False
-    ) -> AsyncIterator["Visitor"]:
+    ) -> AsyncIterator[Visitor]:
         """Yield a device that has entered a box."""
         assert await self.boxes.open(place, is_own=is_own) is None
         here, there = memory_pair(DeviceId(b"h" * 16), DeviceId(b"t" * 16))
@@ -80,7 +80,7 @@ class Relay:
     @asynccontextmanager
     async def entered_attachments(
         self, place: BoxPlace = PLACE
-    ) -> AsyncIterator["Visitor"]:
+    ) -> AsyncIterator[Visitor]:
         """Yield a device that has entered a box of its attachments."""
         assert await self.boxes.open_attachments(place) is None
         here, there = memory_pair(DeviceId(b"h" * 16), DeviceId(b"t" * 16))
@@ -91,7 +91,7 @@ class Relay:
     @asynccontextmanager
     async def _talking(
         self, visit: BoxVisit, here: MemoryLink
-    ) -> AsyncIterator["Visitor"]:
+    ) -> AsyncIterator[Visitor]:
         talk = asyncio.create_task(self.boxes.converse(visit))
         yield Visitor(here)
         await here.aclose()

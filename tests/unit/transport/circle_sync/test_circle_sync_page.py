@@ -86,7 +86,10 @@ def test_the_limits_are_those_of_the_code() -> None:
 def test_the_kinds_are_those_of_the_code() -> None:
     """Every frame and range stands in the grammar with its kind."""
     grammar = section("Grammar")
-    for kind in (*frames.CircleFrame.__args__, *frames.NameRange.__args__):
+    for kind in (
+        *frames.CircleFrame.__value__.__args__,
+        *frames.NameRange.__value__.__args__,
+    ):
         tag = kind.__struct_config__.tag
         found = re.search(rf"{kind.__name__} +:= \[{tag}[,\]]", grammar)
         assert found, kind

@@ -82,6 +82,6 @@ def test_the_limits_are_those_of_the_code() -> None:
 
 def test_the_kinds_are_those_of_the_code() -> None:
     """Every frame stands in the grammar with its kind."""
-    for kind in frames.FileFrame.__args__:
+    for kind in frames.FileFrame.__value__.__args__:
         tag = kind.__struct_config__.tag
         assert re.search(rf"{kind.__name__} +:= \[{tag}\b", PAGE), kind

@@ -97,7 +97,7 @@ def test_the_example_is_that_of_the_vector() -> None:
 
 def test_the_page_lists_the_messages() -> None:
     """Every message of the code stands in the grammar with its tag, and no other."""
-    kinds = get_args(AnyMessage)
+    kinds = get_args(AnyMessage.__value__)
     tags = {
         kind.__name__: msgspec.inspect.type_info(kind).tag  # type: ignore[attr-defined]  # of structs
         for kind in kinds

@@ -3,7 +3,6 @@
 import asyncio
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
-from typing import TypeAlias
 
 import pytest
 
@@ -30,7 +29,7 @@ from transport.relay.greeting import (
 from transport.relay.visiting import recover_over
 from transport.streams.connection import SecureConnection
 
-Act: TypeAlias = Callable[[MemorySocket], Awaitable[None]]
+type Act = Callable[[MemorySocket], Awaitable[None]]
 
 
 async def say_nothing(socket: MemorySocket) -> None:

@@ -133,7 +133,7 @@ class Side:
             session, self.link, self.port, lambda: int(clock() * 1000)
         )
 
-    def has_all_of(self, other: "Side") -> bool:
+    def has_all_of(self, other: Side) -> bool:
         """Whether this side holds and shows what the other does, and both know it."""
         return (
             self.replica.graph == other.replica.graph

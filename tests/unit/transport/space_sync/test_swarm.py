@@ -6,7 +6,7 @@ schedule; `SWARM_SCHEDULES=20000` as many, beginning with seed 0.
 
 from enum import Enum, auto
 from functools import partial
-from typing import Final, TypeAlias
+from typing import Final
 
 import msgspec
 
@@ -17,8 +17,8 @@ from tests.support.simulation.swarm import BAD_MS, pass_time, scheduled
 from transport.space_sync.actions import MemberStatus
 from transport.space_sync.frames import Acknowledge, Envelopes, Frame, Hello
 
-Models: TypeAlias = SpaceSwarm[ModelReplica]
-Model: TypeAlias = SimDevice[ModelReplica]
+type Models = SpaceSwarm[ModelReplica]
+type Model = SimDevice[ModelReplica]
 CALM_MS: Final = 30_000
 """How long a swarm may take after everything has healed."""
 

@@ -76,7 +76,7 @@ def test_the_limits_are_those_of_the_code() -> None:
 def test_the_kinds_are_those_of_the_code() -> None:
     """Every frame stands in the grammar with its kind and as many elements."""
     grammar = section("Grammar")
-    for kind in frames.Frame.__args__:
+    for kind in frames.Frame.__value__.__args__:
         tag = kind.__struct_config__.tag
         found = re.search(rf"{kind.__name__} +:= \[{tag}[,\]]", grammar)
         assert found, kind

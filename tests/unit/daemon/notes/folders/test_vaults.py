@@ -80,7 +80,7 @@ def test_texts_written_in_the_graph_give_the_same_graph(pair, seed):
     texts = {key: text for key, text in desk.texts().items() if text}
 
     for bodies in dice.sample([*texts.values()], len(texts)), texts.values():
-        desk.do(*map(PutBody, texts, bodies))
+        desk.do(*map(PutBody, texts, bodies, strict=False))
         desk.settle()
     exchange(*pair)
 

@@ -112,7 +112,7 @@ def test_nothing_is_left_in_the_folder(device: Device) -> None:
 FULL: Final = OSError(28, "No space left on device")
 
 
-def failing(*parts: bytes, error: Exception = FULL) -> Generator[bytes, None, None]:
+def failing(*parts: bytes, error: Exception = FULL) -> Generator[bytes]:
     """Yield some parts, then fail."""
     yield from parts
     raise error
