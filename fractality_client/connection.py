@@ -38,9 +38,9 @@ from fractality_client.confidential import Confidential
 from fractality_client.errors import FractalityError
 
 _END_SECONDS: Final = 1.0
-type Document = dict[str, Any]
+Document = dict[str, Any]
 """A JSON object as the API answers it."""
-type Query = Mapping[str, str | int | float | bool | None]
+Query = Mapping[str, str | int | float | bool | None]
 """Query parameters; those that are None are left out."""
 
 LOOPBACK: Final = "127.0.0.1"

@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 from enum import ReprEnum
 from typing import Any, Self
 
-type MessageValue = "str | int | Message"
+type MessageValue = str | int | Message
 
 
 class Message(str):

@@ -243,11 +243,13 @@ async function licences(metafile) {
   const packages = new Set(inputs.flatMap((path) => /node_modules\/(?:.*node_modules\/)?(?:@[^/]+\/)?[^/]+/.exec(path)?.[0] ?? []));
   const texts = [...packages].sort().map(async (path) => {
     const [folder, name] = [join(HERE, path), path.replace(/.*node_modules\//, "")];
-    const files = LICENCE_FILES[name] ?? (await readdir(folder)).filter((each) => /^licen[cs]e/i.test(each)).slice(0, 1);
+    const all = await readdir(folder);
+    const files = LICENCE_FILES[name] ?? all.filter((each) => /^licen[cs]e/i.test(each)).slice(0, 1);
     if (files.length === 0) {
       throw new Error(`${name} has no licence, so the page must not contain it.`);
     }
-    return [name, ...(await Promise.all(files.map((file) => readFile(join(folder, file), "utf8"))))].join("\n\n");
+    const notices = all.filter((each) => /^(?:third.party.)?notice/i.test(each));
+    return [name, ...(await Promise.all([...files, ...notices].map((file) => readFile(join(folder, file), "utf8"))))].join("\n\n");
   });
   return (await Promise.all(texts)).join(`\n${"-".repeat(72)}\n\n`);
 }

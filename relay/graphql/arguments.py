@@ -15,15 +15,15 @@ MAX_PAGE: Final = 100
 MAX_HOURS: Final = 90 * 24
 MAX_STEPS: Final = 4
 
-type AskingInfo = strawberry.Info[Any, Any]
-type First = Annotated[int, strawberry.argument(description=f"At most {MAX_PAGE}.")]
-type Hours = Annotated[
+AskingInfo = strawberry.Info[Any, Any]
+First = Annotated[int, strawberry.argument(description=f"At most {MAX_PAGE}.")]
+Hours = Annotated[
     int, strawberry.argument(description=f"How far to look back, at most {MAX_HOURS}.")
 ]
 _MODELS: Final = (
     f"{', '.join(PUBLISHED)}, or a model's tag in {2 * TAG_BYTES} hexadecimal digits"
 )
-type ModelName = Annotated[
+ModelName = Annotated[
     str, strawberry.argument(description=f"The model that made the vector: {_MODELS}.")
 ]
 

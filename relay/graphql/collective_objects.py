@@ -163,7 +163,7 @@ class CollectiveNodeObject:
         ]
 
     @strawberry.field
-    async def neighbours(self, info: AskingInfo) -> list[CloseNodeObject]:
+    async def neighbours(self, info: AskingInfo) -> "list[CloseNodeObject]":
         """Return up to eight nodes that are most similar to this one."""
         return [_close(*each) for each in await _loader(info).neighbours(self.placed)]
 
@@ -189,7 +189,7 @@ class CollectiveNodeObject:
     @strawberry.field
     async def tree(
         self, info: AskingInfo, steps: int = 2, decay: float = 0.7, first: First = 20
-    ) -> list[CollectiveBranchObject]:
+    ) -> "list[CollectiveBranchObject]":
         """Return the nodes within `steps` hops between similar nodes, each by a
         shortest path, nearest first.
         """

@@ -221,7 +221,7 @@ class ConsensusNodeObject:
     @strawberry.field
     async def tree(
         self, info: AskingInfo, steps: int = 2, decay: float = 0.7, first: First = 20
-    ) -> list[TreeNodeObject]:
+    ) -> "list[TreeNodeObject]":
         """Return the topics within `steps` hops between similar topics, each by a
         shortest path, nearest first.
         """

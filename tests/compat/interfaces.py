@@ -115,7 +115,7 @@ def tools():
 
 def line_kinds():
     """Return the schema of each kind of line of `daemon.notes.imports.read_lines`."""
-    kinds = get_args(import_module("daemon.notes.imports.parts").Part)
+    kinds = get_args(import_module("daemon.notes.imports.parts").Part.__value__)
     return {each.__name__: msgspec.json.schema(each) for each in kinds}
 
 

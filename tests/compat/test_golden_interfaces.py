@@ -25,6 +25,7 @@ REMOVED = {
         "GET /v1/circles/{id}/report query.method has a narrower minimum",
     },
     (RELEASE_0_10, "commands"): {"fractality run --relay is gone"},
+    (RELEASE_0_10, "client"): {"daemon.programs.graph_client.Answer is gone"},
 }
 """What was taken away on purpose. CHANGELOG.md says so."""
 GOLDEN = [

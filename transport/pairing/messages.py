@@ -141,9 +141,9 @@ class ProvisioningPiece(_Message, frozen=True, tag=11):
     piece: _Piece
 
 
-type JoinerMessage = PairingHello | Confirm | Introduce | Fetch | Finish | Refuse
+JoinerMessage = PairingHello | Confirm | Introduce | Fetch | Finish | Refuse
 """The messages that a joiner sends."""
-type InviterMessage = (
+InviterMessage = (
     Welcome | Propose | GrantProvisioning | ProvisioningPiece | PairingFarewell | Refuse
 )
 """The messages that an inviter answers with."""

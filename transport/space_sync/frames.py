@@ -361,7 +361,7 @@ class VectorsGiven(_Frame, frozen=True, tag=76):
 
 type BulkFrame = FilePiece | VectorsGiven
 """Side frames that are sent only while no envelope waits."""
-type SideFrame = (
+SideFrame = (
     Presence
     | Addresses
     | Forward
@@ -375,7 +375,7 @@ type SideFrame = (
     | VectorsWanted
     | VectorsGiven
 )
-type SyncFrame = (
+SyncFrame = (
     Hello
     | RosterHashes
     | Statements

@@ -18,7 +18,7 @@ from daemon.notes.imports.parts import ItemLinks, Part, parts
 from fractality_client.messages import Message, message_enc_hook
 
 MAX_LINE_BYTES: Final = 32 * 1024 * 1024
-_KINDS: Final[tuple[type[Any], ...]] = get_args(Part)
+_KINDS: Final[tuple[type[Any], ...]] = get_args(Part.__value__)
 _DECODERS: Final = {each.__name__: msgspec.json.Decoder(each) for each in _KINDS}
 _LINE: Final = msgspec.json.Decoder(tuple[str, msgspec.Raw])
 _encode: Final = msgspec.json.Encoder(enc_hook=message_enc_hook).encode

@@ -13,8 +13,8 @@ import { attempt } from "../shell/notice.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { addressIn, addressTo, go, goIn, type ScreenProps } from "../shell/route.ts";
 import { texts } from "../texts/texts.ts";
-import { movedOutText } from "../thought/moved_out.ts";
 import { Alive } from "./alive.tsx";
+import { movedOutText } from "./moved_out.ts";
 
 const words = texts.trash;
 

@@ -25,7 +25,7 @@ import { Meaning } from "../editor/meaning.tsx";
 import { usePrinter } from "../editor/open_note.ts";
 import { FromCircles, Panel, PanelSwitch } from "./panel.tsx";
 import { panel } from "./panel_state.ts";
-import { movedOutText } from "./moved_out.ts";
+import { movedOutText } from "../lists/moved_out.ts";
 import { whereOf } from "./past.tsx";
 import { Text } from "../editor/text.tsx";
 import { canEdit, pathInVault } from "../api/spaces.ts";

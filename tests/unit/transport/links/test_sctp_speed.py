@@ -252,7 +252,7 @@ async def test_what_is_lost_twice_at_once_is_sent_once(
     packet._acked = packet._in_flight = False  # noqa: SLF001 - the same
     sctp._sent_queue.append(packet)  # noqa: SLF001 - the same
     sctp._lost.extend((packet, packet))  # noqa: SLF001 - what a timeout leads to
-    await sctp._transmit()  # noqa: SLF001 - the same
+    await sctp._transmit(now=0)  # noqa: SLF001 - the same
     sctp._t3_cancel()  # noqa: SLF001 - the same
     assert sent == [packet]
 
