@@ -12,7 +12,6 @@ export const ON_DEMAND = /^(?:pdf|mermaid)_/;
 
 /** @type {Record<string, string[]>} The licences of packages that have them in unusual places. */
 export const LICENCE_FILES = {
-  fastdom: ["README.md"],
   "pdfjs-dist": [
     "LICENSE",
     "cmaps/LICENSE",

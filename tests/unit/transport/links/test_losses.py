@@ -91,7 +91,7 @@ async def carried(
 ) -> tuple[float, float]:
     """Send messages one way; return bytes a second and the share pushed out."""
     loop = asyncio.get_running_loop()
-    patch.setattr(time, "time", loop.time)  # the libraries read that clock
+    patch.setattr(time, "monotonic", loop.time)  # the libraries read that clock
     configure_libraries()
     dice = random.Random(3)
     a, b = (

@@ -8,7 +8,7 @@ from typing import Any, Final
 import pytest
 from aiortc import rtcsctptransport
 from aiortc.rtcdatachannel import RTCDataChannel, RTCDataChannelParameters
-from aiortc.rtcsctptransport import DataChunk, RTCSctpCapabilities
+from aiortc.rtcsctptransport import AssociationState, DataChunk, RTCSctpCapabilities
 
 from transport.links.chunks import Channel
 from transport.links.lean_libraries import has_known_versions
@@ -250,6 +250,7 @@ async def test_what_is_lost_twice_at_once_is_sent_once(
     packet = DataChunk()
     packet._book_size, packet._sent_count = 100, 1  # noqa: SLF001 - as aiortc does
     packet._acked = packet._in_flight = False  # noqa: SLF001 - the same
+    sctp._association_state = AssociationState.ESTABLISHED  # noqa: SLF001 - the same
     sctp._sent_queue.append(packet)  # noqa: SLF001 - the same
     sctp._lost.extend((packet, packet))  # noqa: SLF001 - what a timeout leads to
     await sctp._transmit(now=0)  # noqa: SLF001 - the same
