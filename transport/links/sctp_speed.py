@@ -24,6 +24,7 @@ import aioice.ice
 from aioice.ice import StunProtocol
 from aiortc.rtcdatachannel import RTCDataChannel
 from aiortc.rtcsctptransport import (
+    RECEIVE_CHUNK_OVERHEAD,
     SCTP_TSN_MODULO,
     USERDATA_MAX_LENGTH,
     AssociationState,
@@ -119,6 +120,10 @@ class FastSctp(Sctp):
         """Chunks to send again."""
         self._room = MAX_WINDOW_BYTES
         """The peer's advertised receive window."""
+        self._needed_room = 0
+        """How much of that the packets under way will take. aiortc charges more than
+        their size, and drops those that do not fit.
+        """
         self._gaps: dict[int, int] = {}
         """Runs of chunks that arrived after a lost one: first number and length."""
 
@@ -259,6 +264,16 @@ class FastSctp(Sctp):
             self._losses.answered(seconds, now)
         return sum(done._book_size for done in arrived)
 
+    def _flight_size_increase(self, chunk: DataChunk) -> None:
+        if not chunk._in_flight:
+            self._needed_room += chunk._book_size + RECEIVE_CHUNK_OVERHEAD
+        super()._flight_size_increase(chunk)
+
+    def _flight_size_decrease(self, chunk: DataChunk) -> None:
+        if chunk._in_flight:
+            self._needed_room -= chunk._book_size + RECEIVE_CHUNK_OVERHEAD
+        super()._flight_size_decrease(chunk)
+
     def _find_lost(self) -> None:
         """Queue lost chunks for retransmission, and slow down on congestion."""
         for chunk in self._losses.found((self._srtt or 0.0) * _PATIENCE):
@@ -306,7 +321,7 @@ class FastSctp(Sctp):
                 chunk = self._lost.popleft()
                 if chunk._acked or chunk._in_flight:  # it can be here twice
                     continue
-            elif self._outbound_queue and self._flight_size <= self._room:
+            elif self._outbound_queue and self._needed_room <= self._room:
                 chunk = self._outbound_queue.popleft()
                 self._sent_queue.append(chunk)
             else:
