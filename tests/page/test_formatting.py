@@ -170,7 +170,7 @@ def test_pdfs_and_canvases_have_their_own_page(
 def test_damaged_files_say_so_and_are_counted(page: Page) -> None:
     """The count of raw markup finds them, and nothing in a note from Windows."""
     found = "\n".join(raw_markup(shown_of(page, "Broken"), {"bad.svg"}))
-    for said in ("not a PDF", "not valid JSON Canvas", "Parse error", "embed bad.svg"):
+    for said in ("not a PDF", "not valid JSON Canvas", "at line 2", "embed bad.svg"):
         assert said in found
     assert [*raw_markup(shown_of(page, "windows"), {"dot.svg"})] == []
 

@@ -106,12 +106,14 @@ class Scheduler:
         """Suspend the running thread until it is woken, or the time is over."""
         if seconds is not None:
             self._wake_after(max(seconds, 0) + 1e-6, getcurrent())
-        # Python keeps these two for each real thread.
+        # Python keeps these three for each real thread.
         loop, hooks = asyncio._get_running_loop(), sys.get_asyncgen_hooks()
+        task = loop and asyncio.tasks._swap_current_task(loop, None)
         asyncio._set_running_loop(None)
         self._hub.switch()
         if loop is not None:
             asyncio._set_running_loop(loop)
+            asyncio.tasks._swap_current_task(loop, task)
             sys.set_asyncgen_hooks(*hooks)
 
     def preempt(self):
