@@ -29,6 +29,7 @@ from crdt.graph.ancestry import (
     with_ancestry,
 )
 from crdt.graph.commands import PutBody, text_tag
+from crdt.graph.file_modes import shared_mode
 from crdt.graph.origin import (
     became,
     former_items,
@@ -169,9 +170,7 @@ def take_over(
         for path in {each.path for each in vault.load()} | vault.erased(marks):
             new.pop(path, None)
     left = _left_items(folder, notes, vault.wall_ms() - LATE_MS)
-    _add_attachments(
-        vault, disk, folder, {e: new[e] for e in new.keys() - notes.keys()}
-    )
+    _add_attachments(vault, folder, {e: new[e] for e in new.keys() - notes.keys()})
     _add_notes(vault, folder, {e: new[e] for e in new.keys() & notes.keys()}, left)
     for group in in_groups([each for each in vault.load() if each.path in notes]):
         _keep_replaced(vault, folder, {notes[e.path].node: e.node for e in group})
@@ -412,7 +411,6 @@ def _add_notes(
 
 def _add_attachments(
     vault: FolderGraph,
-    disk: NotesDisk,
     folder: UnsharedFolder,
     entries: Mapping[str, BaselineEntry],
 ) -> None:
@@ -421,16 +419,11 @@ def _add_attachments(
             entry = entries[path]
             shared = _shared_node(folder, entry.node)
             file = None if shared is None else described_file(shared)
-            mode = disk.effective_mode(path, disk.mark(path) or entry.file)
-            if (
-                file
-                and mode is not None
-                and (tags := attachment_versions(shared, entry))
-            ):
+            if shared and file and (tags := attachment_versions(shared, entry)):
                 yield StoredAttachment(
                     path,
                     entry.file,
-                    mode,
+                    entry.modes.file if entry.modes else shared_mode(shared.metadata),
                     replace(file, before=(), version={}, base=None),
                     item_at(path),
                     entry=None,
