@@ -124,6 +124,8 @@ def test_the_phrase_brings_back_a_device_that_knows_of_its_removal(tmp_path):
         wait_in_circle(circle, desk)
         wait_in_circle(circle, nas)
         wait_until(lambda: circle.get(1)["links"] == 3)
+        # Else the desk knows only the thief's address, and can tell nobody.
+        wait_until(lambda: standing(desk, nas)["online"])
         remove(thief, desk)
         wait_until(lambda: "laptop removed this device" in attention(desk))
         wait_until(lambda: circle.get(1)["in_step"])
