@@ -1,4 +1,4 @@
-# `make run` and `make test` install what they need, also on a bare Debian machine.
+# `make run` and `make test` install what they need, given Python 3.14 and Node.js 26.
 # `make` lists the targets.
 
 SHELL := bash

@@ -124,7 +124,7 @@ def test_words_for_a_deleted_thought_stay(browser: Browser, daemon: Daemon) -> N
         api = daemon.start("--port", port).api
 
         card = card_of(page)
-        expect(card).to_contain_text("The note was deleted in the meantime.")
+        expect(card).to_contain_text("The note was deleted or moved out.")
         card.get_by_role("button", name="Save as a new note").click()
 
         expect(page.get_by_role("heading", level=1)).to_have_text("Ask Ben for planks")

@@ -976,7 +976,7 @@ export const de: Texts = {
   ],
   editor: {
     unwritten: "Diese Notiz gibt es noch nicht.",
-    deleted: "Die Notiz wurde inzwischen gelöscht.",
+    deleted: "Die Notiz wurde gelöscht oder aus dem Bereich verschoben.",
     noWebSocket:
       "Der Editor bekommt keine WebSocket-Verbindung. Ein Reverse-Proxy muss Upgrade und Connection weitergeben.",
     renewed: "Der Text der Notiz wurde inzwischen neu aufgebaut.",

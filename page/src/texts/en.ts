@@ -973,7 +973,7 @@ export const en = {
   ] as readonly [keys: string, what: string][],
   editor: {
     unwritten: "This note does not exist yet.",
-    deleted: "The note was deleted in the meantime.",
+    deleted: "The note was deleted or moved out.",
     noWebSocket:
       "The editor cannot connect: WebSockets are blocked. A reverse proxy must pass on Upgrade and Connection.",
     renewed: "The note's text was rebuilt in the meantime.",
