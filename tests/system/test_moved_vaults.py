@@ -88,12 +88,17 @@ def test_adding_a_removed_folder_again_deletes_only_on_request(two, flags):
     assert not ada.api.get("/v1/conflicts")["items"]
 
 
-def test_a_vault_goes_on_after_a_restore_and_on_another_disk(tmp_path):
-    """The desk is off at first, so the folder asks. Nothing becomes a conflict."""
+@pytest.mark.parametrize("is_read", [False, True])
+def test_a_vault_goes_on_after_a_restore_and_on_another_disk(tmp_path, is_read):
+    """The desk is off at first, so the folder asks. Nothing becomes a conflict.
+
+    Only a file that is untouched proves that the folder is no copy.
+    """
+    untouched = {"Keys.md": "Under the mat.\n"}
     with household() as house:
         ada = house.first("ada")
         desk = house.further(ada, "desk")
-        save(ada, FILES)
+        save(ada, FILES | untouched)
         house.keep_vaults(ada, desk)
         wait_calm(ada, desk)
         run(ada, "backup", house.folder / "backup")
@@ -101,10 +106,13 @@ def test_a_vault_goes_on_after_a_restore_and_on_another_disk(tmp_path):
         wait_until(lambda: files_of(ada) == files_of(desk))
         wait_calm(ada, desk)
         desk.stop()
-        wanted = work_in(vault(ada))
+        if not is_read:
+            ada.kill()
+        wanted = work_in(vault(ada)) | untouched
         save(ada, {"Tea.md": FILES["Tea.md"]})
-        wait_until(lambda: "Letter" in str(ada.api.get("/v1/nodes")))
-        ada.kill()
+        if is_read:
+            wait_until(lambda: "Letter" in str(ada.api.get("/v1/nodes")))
+            ada.kill()
 
         new = house.regained("new", "ada", "restore", house.folder / "backup")
         run(new, "folder", "resume", vault(ada))

@@ -37,7 +37,7 @@ class LedgerFrame(msgspec.Struct, frozen=True, array_like=True):
     vector: dict[DeviceId, int]
     """The store's envelopes, with the one that is to carry its unsealed changes."""
     elsewhere: dict[DeviceId, int]
-    """The part of `vector` that other devices have acknowledged."""
+    """The part of `vector` that other devices are known to have."""
     records: Sequence[LedgerRecord]
 
 

@@ -57,6 +57,8 @@ class FolderLedger:
         self._has_ignored = False
         self._file: LedgerFile | None = None
         """Set while the file agrees with the stored baseline."""
+        self._first_vector: VersionVector = {}
+        """The store's envelopes when the ledger was first compared with it."""
         self._unwritten: list[LedgerFrame] = []
         self._due_ms = self._room = self._erased_ms = 0
 
@@ -103,7 +105,9 @@ class FolderLedger:
         self._erased_ms = self._in_owner(_erased_ms)
         found, is_whole = file.read()
         self._has_ignored = found[-1].has_ignored if found else self._has_ignored
-        own = self._in_owner(lambda replica: replica.identity.device)
+        own, vector = self._in_owner(lambda e: (e.identity.device, own_vector(e)))
+        if not self._due_ms:
+            self._first_vector = vector
         # The envelopes of a former device may be void, and their changes made anew.
         frames = found if found and found[-1].device == own else []
         last = last_entries(frames)
@@ -130,14 +134,32 @@ class FolderLedger:
         self, entries: Mapping[NodeKey, BaselineEntry | None], replica: Replica
     ) -> LedgerFrame:
         vector, own = own_vector(replica), replica.identity.device
-        held: VersionVector = reduce(merged, replica.acknowledged.values(), {})
-        elsewhere = {e: min(count, vector.get(e, 0)) for e, count in held.items()}
+        elsewhere = self._elsewhere(vector, replica)
         changed = {*replica.read_store(partial(changed_here, keys=entries))}
         records = [
             LedgerRecord(key, each, key in changed) for key, each in entries.items()
         ]
         folder = self.inode, self._has_ignored
         return LedgerFrame(own, self._wall_ms(), *folder, vector, elsewhere, records)
+
+    def _elsewhere(
+        self, vector: VersionVector, replica: Replica
+    ) -> dict[DeviceId, int]:
+        """Return the part of the store's `vector` that other devices have.
+
+        Acknowledgements reach the store seconds late. But a peer has its own envelopes,
+        and one that has arrived came from a device that has it. The others may be from
+        a backup of this very device.
+        """
+        peers, own = replica.acknowledged, replica.identity.device
+        received: VersionVector = {
+            author: count
+            for author, count in vector.items()
+            if author != own
+            if author in peers or count > self._first_vector.get(author, 0)
+        }
+        held = reduce(merged, peers.values(), received)
+        return {e: min(count, vector.get(e, 0)) for e, count in held.items()}
 
 
 def _erased_ms(replica: Replica) -> int:

@@ -142,6 +142,28 @@ def test_a_folder_waits_for_what_its_ledger_knows_others_to_have(home):
     assert not new.conflicts()
 
 
+@pytest.mark.parametrize("has_met", [False, True])
+def test_a_folder_waits_for_a_change_that_its_author_had_not_acknowledged(
+    alone, has_met
+):
+    """An acknowledgement can come after the file is written, and adds no frame."""
+    laptop, desk = alone.laptop, alone.desk
+    if has_met:
+        exchange(laptop, desk)
+    alone.back_up()
+    desk.write("New.md", "First.\n")
+    desk.settle()
+    give(desk.device, laptop.device)
+    if has_met:
+        laptop.begin()
+    laptop.settle()
+
+    new = alone.restore()
+    new.look()
+
+    assert new.cycle.is_behind
+
+
 def test_going_on_without_the_others_loses_nothing(home):
     """The files have changes of a device that is gone, and the backup has none."""
     laptop, desk = home.laptop, home.desk
