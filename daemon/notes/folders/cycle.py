@@ -1,4 +1,4 @@
-"""The sync cycle of one notes folder: scan, reconcile, guard, apply, record.
+"""The sync cycle of one notes folder: scan, match, plan, apply.
 
 Each round compares three states: the files, their nodes, and the baseline, which is the
 last state in which both were equal. A round does only the next action for each file.
@@ -47,17 +47,17 @@ from daemon.notes.folders.kinds.editor_files import EditorFileHandler
 from daemon.notes.folders.kinds.file_bytes import FileBytes
 from daemon.notes.folders.kinds.handler import FileHandler
 from daemon.notes.folders.kinds.notes import NoteHandler
-from daemon.notes.folders.late_saves import LateSaves
-from daemon.notes.folders.marker_check import MarkerCheck
-from daemon.notes.folders.moved_files import (
+from daemon.notes.folders.match.late_saves import LateSaves
+from daemon.notes.folders.match.moved_files import (
     MovedFiles,
     OtherSpaces,
     enclosing_vault,
     without_moved_in,
 )
+from daemon.notes.folders.match.renamed_files import RenamedFiles
 from daemon.notes.folders.note_paths import SyncKind, item_at
 from daemon.notes.folders.notes_disk import NotesDisk
-from daemon.notes.folders.reconcile.actions import (
+from daemon.notes.folders.plan.actions import (
     FileAction,
     Forget,
     MoveFile,
@@ -65,22 +65,22 @@ from daemon.notes.folders.reconcile.actions import (
     RemoveNode,
     WriteFile,
 )
-from daemon.notes.folders.reconcile.guard import (
+from daemon.notes.folders.plan.guard import (
     DeletionGuard,
     GoneFiles,
     GuardDecision,
     removals_in,
 )
-from daemon.notes.folders.reconcile.plan import plan, plan_identities
-from daemon.notes.folders.reconcile.states import (
+from daemon.notes.folders.plan.planner import plan, plan_identities
+from daemon.notes.folders.plan.states import (
     FileNow,
     FolderNodes,
     Known,
     NodeNow,
     Scanned,
 )
-from daemon.notes.folders.renamed_files import RenamedFiles
-from daemon.notes.folders.scan import FolderScanner
+from daemon.notes.folders.scan.marker_check import MarkerCheck
+from daemon.notes.folders.scan.scanner import FolderScanner
 from daemon.notes.folders.transfers import Submit, Transfers
 from daemon.notes.foreign_files import CONFLICT_COPY, PLACEHOLDER
 from daemon.notes.moving.folder_tree import is_within
@@ -449,7 +449,7 @@ class FolderCycle:
             self._files.add(paths)
 
     def _round(self) -> bool:
-        """Run the five stages once; return whether there was anything to do."""
+        """Run the four stages once; return whether there was anything to do."""
         if self._must_walk:
             self._files.add(self._walk())
         if self._disk.ignore.is_outdated() or self._awaits_other_spaces():

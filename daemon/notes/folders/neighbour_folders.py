@@ -14,8 +14,8 @@ from crdt.store.sources.notes_folders import NotesFolder
 from daemon.notes.folders.graph.twins import baseline_of
 from daemon.notes.folders.in_owner import InOwner
 from daemon.notes.folders.kept_folder import KeptFolder
-from daemon.notes.folders.late_saves import KeptSave, SaveOutcome
-from daemon.notes.folders.moved_files import Neighbour
+from daemon.notes.folders.match.late_saves import KeptSave, SaveOutcome
+from daemon.notes.folders.match.moved_files import Neighbour
 from fractality_client.messages import Message
 
 _CLOSED: Final = Message("space.store_failed", "Its store has failed.")

@@ -17,7 +17,7 @@ from fractality_client.messages import Message, message_of
 
 if TYPE_CHECKING:
     from daemon.notes.folders.kept_folder import KeptFolder
-    from daemon.notes.folders.reconcile.guard import GoneFiles
+    from daemon.notes.folders.plan.guard import GoneFiles
     from daemon.notes.folders.runner import Scan
 
 _SHARE_AGAIN: Final = Message(

@@ -20,7 +20,7 @@ from daemon.notes.folders.graph.folder_graph import FolderGraph
 from daemon.notes.folders.in_owner import in_groups
 from daemon.notes.folders.kinds.handler import Handlers
 from daemon.notes.folders.notes_disk import NotesDisk
-from daemon.notes.folders.reconcile.actions import (
+from daemon.notes.folders.plan.actions import (
     FileAction,
     FileMoved,
     Forget,
@@ -34,7 +34,7 @@ from daemon.notes.folders.reconcile.actions import (
     UpdateEntry,
     WriteFile,
 )
-from daemon.notes.folders.reconcile.states import FolderNodes, Scanned
+from daemon.notes.folders.plan.states import FolderNodes, Scanned
 
 _FREEING: Final = (MoveFile, FileMoved, RemoveFile, Forget)
 

@@ -14,7 +14,7 @@ from daemon.notes.folders.baseline import Baseline
 from daemon.notes.folders.graph.listed_folders import ListedFolders
 from daemon.notes.folders.note_paths import is_kept_attachment, item_at
 from daemon.notes.folders.notes_disk import NotesDisk
-from daemon.notes.folders.reconcile.actions import (
+from daemon.notes.folders.plan.actions import (
     FileAction,
     FileMoved,
     MoveFile,
@@ -22,7 +22,7 @@ from daemon.notes.folders.reconcile.actions import (
     RemoveNode,
     TakeFile,
 )
-from daemon.notes.folders.reconcile.empty_folders import (
+from daemon.notes.folders.plan.empty_folders import (
     SubfolderStates,
     plan_subfolders,
 )

@@ -11,7 +11,7 @@ from daemon.notes.folders.disk.modes import changed_mode
 from daemon.notes.folders.graph.node_modes import NodeModes
 from daemon.notes.folders.in_owner import in_groups
 from daemon.notes.folders.notes_disk import NotesDisk
-from daemon.notes.folders.reconcile.states import FolderNodes
+from daemon.notes.folders.plan.states import FolderNodes
 from fractality_client.messages import Message
 
 

@@ -40,8 +40,8 @@ from daemon.notes.folders.in_owner import in_groups
 from daemon.notes.folders.kinds.handler import Handlers
 from daemon.notes.folders.note_paths import item_at, kind_at, next_path
 from daemon.notes.folders.notes_disk import NotesDisk
-from daemon.notes.folders.reconcile.actions import MoveFile, RemoveFile, WriteFile
-from daemon.notes.folders.reconcile.states import FolderNodes
+from daemon.notes.folders.plan.actions import MoveFile, RemoveFile, WriteFile
+from daemon.notes.folders.plan.states import FolderNodes
 from daemon.notes.folders.transfers import TransferPendingError
 from fractality_client.messages import message_of
 

@@ -21,14 +21,14 @@ from daemon.notes.folders.kinds.handler import (
     TakeResult,
 )
 from daemon.notes.folders.note_paths import kind_at
-from daemon.notes.folders.reconcile.actions import (
+from daemon.notes.folders.plan.actions import (
     FileMoved,
     GiveItem,
     NodeRenamed,
     RemoveNode,
     TakeFile,
 )
-from daemon.notes.folders.reconcile.states import FileNow, FolderNodes, Scanned
+from daemon.notes.folders.plan.states import FileNow, FolderNodes, Scanned
 from daemon.notes.folders.transfers import TransferPendingError
 from fractality_client.messages import message_of
 

@@ -24,8 +24,8 @@ from daemon.notes.folders.graph.file_contents import MergedFile, StoredAttachmen
 from daemon.notes.folders.graph.folder_source import FolderSource
 from daemon.notes.folders.in_owner import InOwner
 from daemon.notes.folders.note_paths import is_safe_item
-from daemon.notes.folders.reconcile.states import NodeNow
-from daemon.notes.folders.reconcile.versions import (
+from daemon.notes.folders.plan.states import NodeNow
+from daemon.notes.folders.plan.versions import (
     FileOrder,
     FileVersion,
     decode_version,

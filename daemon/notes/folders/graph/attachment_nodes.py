@@ -31,8 +31,8 @@ from daemon.notes.folders.graph.file_contents import StoredAttachment
 from daemon.notes.folders.graph.folder_source import FolderSource
 from daemon.notes.folders.graph.node_modes import NEW_FILE, NodeModes
 from daemon.notes.folders.note_paths import may_be_attachment
-from daemon.notes.folders.reconcile.states import NodeNow
-from daemon.notes.folders.reconcile.versions import FileVersion, state_of_file
+from daemon.notes.folders.plan.states import NodeNow
+from daemon.notes.folders.plan.versions import FileVersion, state_of_file
 from daemon.notes.free_keys import file_key
 from daemon.notes.imports.parts import ReadItem
 from daemon.notes.moving.labels import file_label

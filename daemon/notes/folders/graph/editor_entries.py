@@ -30,8 +30,8 @@ from daemon.notes.folders.editor_paths import ALL_EDITOR_FILES, EditorChoice
 from daemon.notes.folders.graph.file_contents import StoredAttachment
 from daemon.notes.folders.graph.node_modes import NodeModes
 from daemon.notes.folders.note_paths import item_at
-from daemon.notes.folders.reconcile.states import NodeNow
-from daemon.notes.folders.reconcile.versions import FileVersion, opted_in, state_of_file
+from daemon.notes.folders.plan.states import NodeNow
+from daemon.notes.folders.plan.versions import FileVersion, opted_in, state_of_file
 
 
 class EditorEntries:

@@ -6,8 +6,8 @@ from crdt.graph.conflict_copies import CopyCause
 from crdt.graph.records import Metadata
 from crdt.store.sources.notes_folders import BaselineEntry, FileMark
 from daemon.attachments.described import DescribedFile
-from daemon.notes.folders.reconcile.states import FileNow, NodeNow
-from daemon.notes.folders.reconcile.versions import FileOrder, order_of
+from daemon.notes.folders.plan.states import FileNow, NodeNow
+from daemon.notes.folders.plan.versions import FileOrder, order_of
 
 
 class ReadNote(msgspec.Struct, frozen=True):

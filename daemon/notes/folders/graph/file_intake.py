@@ -55,7 +55,7 @@ from daemon.notes.folders.graph.stale_saves import SaveOrigin, StaleSaves
 from daemon.notes.folders.graph.unseen_conflicts import UnseenConflicts
 from daemon.notes.folders.in_owner import InOwner
 from daemon.notes.folders.note_paths import item_at, marked_path
-from daemon.notes.folders.reconcile.states import NodeNow
+from daemon.notes.folders.plan.states import NodeNow
 from daemon.notes.imports.changed_notes import is_as_read
 from daemon.notes.imports.reading import ReadingOptions, SourceReading
 from daemon.notes.migrations.backdated_notes import correct_times

@@ -89,10 +89,10 @@ from daemon.notes.folders.ledger.frames import LedgerFrame
 from daemon.notes.folders.ledger.ledger import FolderLedger
 from daemon.notes.folders.note_paths import is_synced, item_at
 from daemon.notes.folders.notes_disk import NotesDisk
-from daemon.notes.folders.reconcile.actions import GiveItem
-from daemon.notes.folders.reconcile.renames import item_after_move
-from daemon.notes.folders.reconcile.states import Absence, NodeNow
-from daemon.notes.folders.reconcile.versions import supersedes, version_in
+from daemon.notes.folders.plan.actions import GiveItem
+from daemon.notes.folders.plan.renames import item_after_move
+from daemon.notes.folders.plan.states import Absence, NodeNow
+from daemon.notes.folders.plan.versions import supersedes, version_in
 from daemon.notes.links.linker import GetLinker
 from daemon.notes.links.placeholders import needed_again
 from daemon.notes.moving.obsidian import VaultSettings

@@ -16,7 +16,7 @@ from daemon.notes.folders.graph.first_meetings import is_version_of
 from daemon.notes.folders.in_owner import InOwner
 from daemon.notes.folders.note_paths import item_at
 from daemon.notes.folders.notes_disk import disk_at
-from daemon.notes.folders.reconcile.versions import had_file
+from daemon.notes.folders.plan.versions import had_file
 
 
 def are_known(

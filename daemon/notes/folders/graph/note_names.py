@@ -36,7 +36,7 @@ from daemon.formats.records import ExportedNode
 from daemon.formats.tar import ArchivedFile
 from daemon.notes.folders.graph.shown_notes import ShownNotes
 from daemon.notes.folders.note_paths import marked_path
-from daemon.notes.folders.reconcile.actions import GiveItem
+from daemon.notes.folders.plan.actions import GiveItem
 from daemon.notes.imports.changed_notes import SourceNotes
 from daemon.notes.moving.labels import has_derived_label, label_at
 

@@ -38,7 +38,7 @@ from daemon.notes.folders.graph.stale_saves import LATE_MS
 from daemon.notes.folders.in_owner import InOwner, in_groups
 from daemon.notes.folders.note_paths import item_at
 from daemon.notes.folders.notes_disk import NotesDisk
-from daemon.notes.folders.reconcile.versions import had_file
+from daemon.notes.folders.plan.versions import had_file
 from daemon.notes.imports.renames import BY_LINES, similar
 
 type BasedFile = tuple[BaselineEntry, bytes | None]

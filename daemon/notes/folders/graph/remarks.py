@@ -21,7 +21,7 @@ from daemon.notes.folders.baseline import Baseline
 from daemon.notes.folders.graph.folder_source import FolderSource
 from daemon.notes.folders.in_owner import InOwner, in_groups
 from daemon.notes.folders.note_paths import portable_path
-from daemon.notes.folders.reconcile.states import NodeNow
+from daemon.notes.folders.plan.states import NodeNow
 from fractality_client.messages import Message, join_messages
 
 

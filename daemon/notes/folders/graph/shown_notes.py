@@ -39,7 +39,7 @@ from daemon.formats.markdown.note_paths import (
 from daemon.formats.markdown.notes import SUFFIX, TAGGED, is_note
 from daemon.formats.records import ExportedNode
 from daemon.notes.folders.note_paths import marked_path
-from daemon.notes.folders.reconcile.states import NodeNow
+from daemon.notes.folders.plan.states import NodeNow
 from daemon.notes.moving.places import NewFilePlaces, new_note_folder
 
 _DIGEST_BYTES: Final = 16

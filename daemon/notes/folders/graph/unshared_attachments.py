@@ -11,7 +11,7 @@ from crdt.graph.origin import item_in
 from crdt.graph.records import Node
 from crdt.store.sources.notes_folders import UNMARKED, BaselineEntry
 from daemon.attachments.described import described_file
-from daemon.notes.folders.reconcile.versions import encode_state, state_of_file
+from daemon.notes.folders.plan.versions import encode_state, state_of_file
 
 
 def attachment_versions(shared: Node | None, entry: BaselineEntry) -> list[str]:

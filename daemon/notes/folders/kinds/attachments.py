@@ -32,8 +32,8 @@ from daemon.notes.folders.kinds.file_bytes import FileBytes, add_file, checked_c
 from daemon.notes.folders.kinds.handler import IncomingFile, TakenFile, TakeResult
 from daemon.notes.folders.note_paths import SyncKind, kind_at
 from daemon.notes.folders.notes_disk import NotesDisk
-from daemon.notes.folders.reconcile.states import FileNow, NodeNow
-from daemon.notes.folders.reconcile.versions import (
+from daemon.notes.folders.plan.states import FileNow, NodeNow
+from daemon.notes.folders.plan.versions import (
     FileOrder,
     descends,
     order_of,

@@ -34,7 +34,7 @@ from daemon.notes.folders.editor_paths import is_editor_json, is_settings
 from daemon.notes.folders.graph.file_contents import MergedFile, StoredAttachment
 from daemon.notes.folders.kinds.attachments import AttachmentHandler
 from daemon.notes.folders.kinds.file_bytes import add_merge, checked_chunks, read_base
-from daemon.notes.folders.reconcile.versions import (
+from daemon.notes.folders.plan.versions import (
     FileOrder,
     began,
     descends,

@@ -11,7 +11,7 @@ from crdt.store.sources.notes_folders import BaselineEntry, FileMark
 from daemon.notes.folders.disk.flush_group import FlushGroup
 from daemon.notes.folders.graph.file_contents import RenderedFile
 from daemon.notes.folders.note_paths import SyncKind
-from daemon.notes.folders.reconcile.states import FileNow, NodeNow
+from daemon.notes.folders.plan.states import FileNow, NodeNow
 
 
 class IncomingFile(msgspec.Struct, frozen=True):

@@ -17,7 +17,7 @@ from daemon.notes.folders.in_owner import in_groups
 from daemon.notes.folders.kinds.handler import IncomingFile, TakenFile, TakeResult
 from daemon.notes.folders.note_paths import item_at
 from daemon.notes.folders.notes_disk import NotesDisk
-from daemon.notes.folders.reconcile.states import FileNow, NodeNow
+from daemon.notes.folders.plan.states import FileNow, NodeNow
 
 _SINGLE: Final = 100
 """More new notes than this go through the importer, which is faster."""

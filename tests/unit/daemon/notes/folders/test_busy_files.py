@@ -3,7 +3,7 @@
 import os
 
 from crdt.read_model.graph_view import visible_node
-from daemon.notes.folders.settled_files import MAX_REST_MS
+from daemon.notes.folders.scan.settled_files import MAX_REST_MS
 from tests.support.replicas.mirrored import with_folders
 
 

@@ -18,7 +18,7 @@ from crdt.graph.commands import (
     RestoreNode,
 )
 from crdt.read_model.origins import read_items
-from daemon.notes.folders.settled_files import EMPTIED_MS
+from daemon.notes.folders.scan.settled_files import EMPTIED_MS
 from fractality_client import platform
 from tests.support.replicas.exchanging import give
 from tests.support.replicas.mirrored import Mirrored, MortalDisk, exchange

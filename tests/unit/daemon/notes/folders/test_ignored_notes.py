@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from daemon.formats.ignore_rules import IGNORE_FILE, IgnoreRules
-from daemon.notes.folders.watching import Watcher
+from daemon.notes.folders.scan.watching import Watcher
 from fractality_client import platform
 from tests.support.daemons.daemons import wait_until
 from tests.support.replicas.mirrored import Mirrored, exchange, with_folders

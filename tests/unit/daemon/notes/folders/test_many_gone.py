@@ -9,7 +9,7 @@ from collections.abc import Iterator
 
 import pytest
 
-from daemon.notes.folders.reconcile.guard import GoneFiles
+from daemon.notes.folders.plan.guard import GoneFiles
 from tests.support.replicas.mirrored import Mirrored, exchange, with_folders
 
 LONG_AGO = 1_000_000_000

@@ -26,7 +26,7 @@ from daemon.notes.folders.disk.errors import NoteChangedError
 from daemon.notes.folders.kinds.notes import NoteHandler
 from daemon.notes.folders.note_paths import SyncKind
 from daemon.notes.folders.notes_disk import NotesDisk
-from daemon.notes.folders.scan import FolderScanner
+from daemon.notes.folders.scan.scanner import FolderScanner
 from daemon.notes.folders.transfers import Transfers
 from daemon.notes.foreign_files import is_conflict_copy
 from daemon.sync.store_and_forward.careful_renames import exchange

@@ -10,8 +10,9 @@ from unittest.mock import Mock
 import pytest
 from watchfiles import Change
 
-from daemon.notes.folders import runner, watching
-from daemon.notes.folders.watching import Watcher
+from daemon.notes.folders import runner
+from daemon.notes.folders.scan import watching
+from daemon.notes.folders.scan.watching import Watcher
 from fractality_client import platform
 from tests.support.daemons.daemons import wait_until
 

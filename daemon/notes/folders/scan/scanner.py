@@ -27,11 +27,11 @@ from daemon.notes.folders.disk.errors import BlockedFileError, NoteChangedError
 from daemon.notes.folders.kinds.handler import FileHandler, Handlers
 from daemon.notes.folders.note_paths import SyncKind, folded, is_synced, kind_at
 from daemon.notes.folders.notes_disk import NotesDisk
-from daemon.notes.folders.reconcile.states import FileNow, Scanned
-from daemon.notes.folders.settled_files import SettlingFiles
+from daemon.notes.folders.plan.states import FileNow, Scanned
+from daemon.notes.folders.scan.settled_files import SettlingFiles
+from daemon.notes.folders.scan.unreadable_files import still_listed
 from daemon.notes.folders.skip_rules import SkipRule
 from daemon.notes.folders.transfers import TransferPendingError, Transfers
-from daemon.notes.folders.unreadable_files import still_listed
 from daemon.notes.foreign_files import is_helper
 from daemon.sync.store_and_forward.disk import FolderFaultError
 from fractality_client.messages import message_of

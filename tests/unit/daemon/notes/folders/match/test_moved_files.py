@@ -6,8 +6,8 @@ from dataclasses import dataclass
 import pytest
 
 from crdt.store.sources.departures import read_pending
-from daemon.notes.folders.late_saves import KeptSave
-from daemon.notes.folders.moved_files import Neighbour
+from daemon.notes.folders.match.late_saves import KeptSave
+from daemon.notes.folders.match.moved_files import Neighbour
 from tests.support.replicas.mirrored import with_folders
 
 

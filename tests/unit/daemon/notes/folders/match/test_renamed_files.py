@@ -8,7 +8,7 @@ from crdt.read_model.origins import item_key
 from crdt.replica.erasing.erasures import ScrubState
 from crdt.store.erasures import ErasureKind
 from daemon.notes.folders.graph.folder_graph import FolderGraph
-from daemon.notes.folders.settled_files import SETTLED_MS
+from daemon.notes.folders.scan.settled_files import SETTLED_MS
 from tests.support.replicas.exchanging import give
 from tests.support.replicas.mirrored import Mirrored, exchange
 from tests.support.replicas.remains import in_device

@@ -14,13 +14,13 @@ import msgspec
 
 from daemon.notes.folders.baseline import Baseline
 from daemon.notes.folders.note_paths import SyncKind, kind_at
-from daemon.notes.folders.reconcile.actions import (
+from daemon.notes.folders.plan.actions import (
     FileAction,
     RemoveFile,
     RemoveNode,
     TakeFile,
 )
-from daemon.notes.folders.reconcile.states import Absence, Known, Scanned
+from daemon.notes.folders.plan.states import Absence, Known, Scanned
 from daemon.notes.imports.vanishing import IN_FOLDERS
 
 _RECENT_MS: Final = 60_000

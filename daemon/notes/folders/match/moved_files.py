@@ -22,12 +22,13 @@ from crdt.store.sources.notes_folders import (
 )
 from daemon.formats.markdown.notes import MAX_NOTE_BYTES, is_note
 from daemon.notes.folders.baseline import Baseline
-from daemon.notes.folders.former_spaces import EnclosingVault
 from daemon.notes.folders.in_owner import InOwner
-from daemon.notes.folders.late_saves import SaveOutcome
+from daemon.notes.folders.match.former_spaces import EnclosingVault
+from daemon.notes.folders.match.late_saves import SaveOutcome
+from daemon.notes.folders.match.renamed_files import RenamedFiles
 from daemon.notes.folders.note_paths import is_synced, item_at
 from daemon.notes.folders.notes_disk import NotesDisk, disk_at
-from daemon.notes.folders.reconcile.actions import (
+from daemon.notes.folders.plan.actions import (
     FileAction,
     FileMoved,
     Forget,
@@ -36,8 +37,7 @@ from daemon.notes.folders.reconcile.actions import (
     TakeFile,
     WriteFile,
 )
-from daemon.notes.folders.reconcile.states import Absence, FolderNodes, Scanned
-from daemon.notes.folders.renamed_files import RenamedFiles
+from daemon.notes.folders.plan.states import Absence, FolderNodes, Scanned
 from daemon.sync.store_and_forward.disk import FolderFaultError
 
 _RECENT_MS: Final = 60_000

@@ -14,7 +14,7 @@ from daemon.formats.markdown.notes import MAX_NOTE_BYTES, is_note
 from daemon.notes.folders.baseline import Baseline
 from daemon.notes.folders.graph.folder_graph import FolderGraph
 from daemon.notes.folders.notes_disk import NotesDisk
-from daemon.notes.folders.reconcile.states import Scanned
+from daemon.notes.folders.plan.states import Scanned
 from daemon.notes.imports.renames import BY_LINES, own_text, similar, template_lines
 
 _NEIGHBOURS: Final = 16

@@ -32,7 +32,6 @@ from daemon.notes.folders.disk.errors import (
     NameRefusedError,
     NoteChangedError,
 )
-from daemon.notes.folders.former_spaces import FormerNote, FormerSpaces
 from daemon.notes.folders.graph.departures import Edit
 from daemon.notes.folders.graph.folder_graph import FolderGraph
 from daemon.notes.folders.graph.former_files import (
@@ -43,9 +42,10 @@ from daemon.notes.folders.graph.former_files import (
 from daemon.notes.folders.graph.old_copies import based_file
 from daemon.notes.folders.graph.save_base import common_lines
 from daemon.notes.folders.graph.stale_saves import LATE_MS
+from daemon.notes.folders.match.former_spaces import FormerNote, FormerSpaces
 from daemon.notes.folders.note_paths import item_at, marked_path
 from daemon.notes.folders.notes_disk import NotesDisk
-from daemon.notes.folders.reconcile.states import Scanned
+from daemon.notes.folders.plan.states import Scanned
 from daemon.notes.imports.renames import BY_LINES, own_text
 
 _SAME_NOTE: Final = replace(BY_LINES, of=max)

@@ -18,8 +18,8 @@ from daemon.notes.folders.note_paths import (
     kind_at,
     marked_path,
 )
-from daemon.notes.folders.reconcile.actions import FileMoved, GiveItem, NodeRenamed
-from daemon.notes.folders.reconcile.states import (
+from daemon.notes.folders.plan.actions import FileMoved, GiveItem, NodeRenamed
+from daemon.notes.folders.plan.states import (
     Absence,
     FileNow,
     FolderNodes,

@@ -14,7 +14,7 @@ import msgspec
 from crdt.graph.replaced_files import first_version, is_known
 from crdt.store.sources.notes_folders import BaselineEntry
 from daemon.attachments.described import MAX_COUNTER, DescribedFile
-from daemon.notes.folders.reconcile.states import FileNow
+from daemon.notes.folders.plan.states import FileNow
 
 type FileVersion = dict[str, int]
 _HASH_BYTES: Final = 32

@@ -7,15 +7,15 @@ import pytest
 from crdt.store.sources.notes_folders import BaselineEntry, FileMark
 from daemon.attachments.described import DescribedFile
 from daemon.notes.folders.baseline import Baseline
-from daemon.notes.folders.reconcile.plan import plan, plan_identities
-from daemon.notes.folders.reconcile.states import (
+from daemon.notes.folders.plan.planner import plan, plan_identities
+from daemon.notes.folders.plan.states import (
     Absence,
     FileNow,
     FolderNodes,
     Known,
     NodeNow,
 )
-from daemon.notes.folders.reconcile.versions import state_of_file
+from daemon.notes.folders.plan.versions import state_of_file
 
 
 def digest(content):

@@ -1,4 +1,4 @@
-"""The reconcile stage: a pure function from baseline, disk and graph to actions.
+"""The plan stage: a pure function from baseline, disk and graph to actions.
 
 A side has changed if it differs from the baseline. To *take* a file is to merge it into
 its node. A node's *item* is the path that its file should have.
@@ -35,7 +35,7 @@ from daemon.notes.folders.note_paths import (
     may_be_attachment,
     portable_path,
 )
-from daemon.notes.folders.reconcile.actions import (
+from daemon.notes.folders.plan.actions import (
     FileAction,
     Forget,
     LeaveOut,
@@ -46,20 +46,20 @@ from daemon.notes.folders.reconcile.actions import (
     UpdateEntry,
     WriteFile,
 )
-from daemon.notes.folders.reconcile.renames import (
+from daemon.notes.folders.plan.renames import (
     clashes,
     file_moved,
     moved_files,
     renamed_nodes,
 )
-from daemon.notes.folders.reconcile.states import (
+from daemon.notes.folders.plan.states import (
     Absence,
     FileNow,
     Known,
     NodeNow,
     Scanned,
 )
-from daemon.notes.folders.reconcile.versions import has_more
+from daemon.notes.folders.plan.versions import has_more
 
 
 def plan(known: Known, files: Scanned, touched: Iterable[NodeKey]) -> list[FileAction]:
