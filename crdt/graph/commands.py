@@ -361,6 +361,8 @@ class SetOrigin(Command, frozen=True, tag="set_origin", kw_only=True):
     origin: Origin
     with_folder: bool = False
     """Whether the item changes only because a folder around it was renamed or moved."""
+    is_displaced: bool = False
+    """Whether the item changes only because another node has got it."""
 
 
 class SetProgramLinks(Command, frozen=True, tag="set_program_links"):

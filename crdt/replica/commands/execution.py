@@ -184,7 +184,8 @@ def _set_origin(batch: WriteBatch, command: SetOrigin) -> Outcome:
     if command.with_folder:
         metadata |= as_followed(before.metadata, command.origin.item)
     former, item = item_in(before.metadata) or "", command.origin.item
-    if moved_space(before) and basename(former) != basename(item):
+    is_renamed = basename(former) != basename(item) and not command.is_displaced
+    if moved_space(before) and is_renamed:
         # The person has seen that a moved note is back, and keeps both.
         metadata |= as_returned(before.metadata)
     return replace_node(batch, number, before, metadata=metadata)

@@ -463,7 +463,7 @@ class FolderCycle:
             self._postpone(files, keys)
             return False
 
-        if self._take_late_saves(files, keys):
+        if self._take_replaced(files, keys) or self._take_late_saves(files, keys):
             return True
         known = self._known(files, keys)
         self.is_outside |= self._deps.is_outside()  # that may be why it is read-only
@@ -523,6 +523,17 @@ class FolderCycle:
         self._queue(then, files)
         held = (path for path, why in then.left_out.items() if why == ERASED)
         self._erased |= {path: file for path in held if (file := files.get(path))}
+
+    def _take_replaced(self, files: Scanned, keys: set[NodeKey]) -> bool:
+        """Let notes leave for other spaces if new files have their paths. If there are
+        any, queue the `files` and `keys` for the next round, and return True.
+        """
+        notes = {path: file for path, file in files.items() if is_note(path)}
+        actions = [] if self._deps.is_read_only() else self.moved.replaced(notes)
+        if actions:
+            self._postpone(files, keys)
+            self._queue(self._applier.apply(actions, files, (), is_read_only=False))
+        return bool(actions)
 
     def _take_late_saves(self, files: Scanned, keys: set[NodeKey]) -> bool:
         """Take the saves at former paths of notes. If there are any, queue the

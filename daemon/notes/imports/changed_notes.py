@@ -102,15 +102,20 @@ class SourceNotes:
         return self._linker.names.source(self.source).index
 
     def take(
-        self, file: ArchivedFile, own: Callable[[NodeKey], Metadata] = lambda _: {}
+        self,
+        file: ArchivedFile,
+        own: Callable[[NodeKey], Metadata] = lambda _: {},
+        *,
+        is_new: bool = False,
     ) -> TakenNote:
         """Return the commands that import a new or changed note; its path names the
         item.
 
         If the daemon wrote the file itself, they only record its content. `own` returns
-        internal metadata for its node. Raises `InvalidError` if it cannot be a node.
+        internal metadata for its node. A file that `is_new` has not synced before.
+        Raises `InvalidError` if it cannot be a node.
         """
-        return self._take(file, own)
+        return self._take(file, own, is_new=is_new)
 
     def said(self, file: ArchivedFile, later: TakenNote | None = None) -> SaidItem:
         """Return the command that records `file` as a note's last imported version, the
@@ -164,6 +169,8 @@ class SourceNotes:
         file: ArchivedFile,
         own: Callable[[NodeKey], Metadata],
         other: TakenNote | None = None,
+        *,
+        is_new: bool = False,
     ) -> TakenNote:
         """Return the commands that import a note; `other` is another version of it that
         was just parsed.
@@ -179,7 +186,7 @@ class SourceNotes:
             raise InvalidError("note", detail)
         read = parts([place, *note.commands])
         (item,) = (part for part in read if isinstance(part, ReadItem))
-        key = self._keys.of_item(item)
+        key = self._keys.of_item(item, is_edit=not is_new)
         take, _ = taking(self.source, item, key, own(key))
         if other is not None and (other.key, other.pointers) == (key, note.pointers):
             links = other.commands[1]

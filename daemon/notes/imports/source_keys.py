@@ -7,7 +7,7 @@ from functools import cached_property, partial
 
 import msgspec
 
-from crdt.graph.origin import is_erased, is_mixture, origin_of
+from crdt.graph.origin import is_erased, is_mixture, moved_to, origin_of
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.index.graph_index import TRASHED, UNLISTED_STATE, VISIBLE
@@ -19,6 +19,7 @@ from daemon.formats.markdown.attachments import FILE_TYPE, told_by
 from daemon.formats.markdown.notes import PLACEHOLDER_TYPE, key_of
 from daemon.notes.free_keys import free_key
 from daemon.notes.imports.parts import ReadItem
+from daemon.notes.imports.renames import BY_LINES, own_text
 
 
 class SourceIdentity(msgspec.Struct, frozen=True):
@@ -48,14 +49,21 @@ class SourceKeys:
         """The node row number of each item in this device's last import, by name."""
         return self._replica.read_store(partial(given_names, source=self.source))
 
-    def of_item(self, item: ReadItem) -> NodeKey:
-        """Return the key of an item's node; a new one gets a free key."""
+    def of_item(self, item: ReadItem, *, is_edit: bool = False) -> NodeKey:
+        """Return the key of an item's node; a new one gets a free key.
+
+        An item that `is_edit` keeps the node at its path, whatever its text.
+        """
         if item.is_exported:
             return key_of(item.node.key)
         if item.name in self.in_other_table:
             self.by_item.setdefault(item.name, self.in_other_table[item.name])
         key = self.by_item.get(item.name)
-        if key is None or self._is_mixture(key):
+        if (
+            key is None
+            or self._is_mixture(key)
+            or (not is_edit and self._is_of_moved_note(key, item))
+        ):
             is_file = item.is_note or item.node.type == FILE_TYPE
             key = free_key(
                 self.source,
@@ -94,10 +102,24 @@ class SourceKeys:
         """Whether a node mixed unrelated files, and so must stay in the trash for other
         devices to see.
         """
+        node = self._trashed(key)
+        return node is not None and is_mixture(node)
+
+    def _is_of_moved_note(self, key: NodeKey, item: ReadItem) -> bool:
+        """Whether a key is that of a note which left for another space, and which the
+        item does not resemble. Late edits of that note still come to this key.
+        """
+        node = self._trashed(key) if item.is_note else None
+        if node is None or moved_to(node) is None:
+            return False
+        texts = body_text(self._replica, key), item.text
+        old, new = (own_text(each, frozenset()) for each in texts)
+        return old != new and not BY_LINES.holds(old, new)
+
+    def _trashed(self, key: NodeKey) -> Node | None:
         index = self._replica.index
         is_trashed = index.states[index.keys.number(key)] == TRASHED
-        node = any_node(self._replica, key) if is_trashed else None
-        return node is not None and is_mixture(node)
+        return any_node(self._replica, key) if is_trashed else None
 
     def _is_free(self, item: ReadItem, key: NodeKey) -> bool:
         if key in self._made:
@@ -105,7 +127,11 @@ class SourceKeys:
         index = self._replica.index
         state = index.states[index.keys.number(key)]
         if state not in (VISIBLE, UNLISTED_STATE):
-            return not self._is_mixture(key) and not self._was_other_file(item, key)
+            return not (
+                self._is_mixture(key)
+                or self._was_other_file(item, key)
+                or self._is_of_moved_note(key, item)
+            )
         node = self._node(key)
         if node is None or origin_of(node) is not None:
             return False

@@ -265,7 +265,7 @@ class FileIntake:
                 agreed = None
         own = partial(self._own, replace(read, agreed=agreed, item=item), replica)
         file = ArchivedFile(item, read.content)
-        taken = notes.take(file, own)
+        taken = notes.take(file, own, is_new=read.agreed is None)
         held = None if agreed is None else self._source.content(replica, agreed)
         save = None if held is None else self._origin_of(replica, read, held)
         base = None if save is None else save.base

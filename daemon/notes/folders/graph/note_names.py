@@ -86,7 +86,11 @@ class NewNames:
             if first and self._content(first) == self._content(key) != b"":
                 yield from self._merging(key, first)
             else:
-                yield from self.renaming({key: item})
+                for command in self.renaming({key: item}):
+                    if first and isinstance(command, SetOrigin):
+                        yield msgspec.structs.replace(command, is_displaced=True)
+                    else:
+                        yield command
 
     def _merging(self, key: NodeKey, into: NodeKey) -> Iterator[Executable]:
         """Yield commands that merge the nodes of two equal files."""

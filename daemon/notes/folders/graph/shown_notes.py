@@ -14,6 +14,7 @@ from crdt.graph.origin import (
     CONFLICT,
     Origin,
     folder_renames,
+    has_left,
     is_made_in,
     is_mixture,
     is_unused,
@@ -215,6 +216,7 @@ def _state(
         mode=shared_mode(node.metadata),
         has_properties=bool(properties),
         folder_renames=folder_renames(node.metadata),
+        has_left=has_left(node),
         conflicts=tuple(each for each in node.metadata if each.startswith(CONFLICT)),
     )
 

@@ -136,6 +136,18 @@ class MovedFiles:
         gone = (entries[e.node].path for e in actions if isinstance(e, RemoveFile))
         self.removed.add(filter(None, map(self._disk.mark, gone)))
 
+    def replaced(self, notes: Scanned) -> list[FileAction]:
+        """Return a `RemoveNode` for each note whose file is in another space, while
+        another file has its path. That is no edit, so it comes before any plan.
+        """
+        neighbours = self._others.neighbours() if self._others else ()
+        entries = self._renames.replaced(notes) if neighbours else []
+        found: dict[NodeKey, Destination] = {}
+        for each, marks in _scans(neighbours if entries else ()):
+            with suppress(FolderFaultError):
+                found = self._claim(_by_identity(entries, each, marks)) | found
+        return [RemoveNode(key, to) for key, to in found.items()]
+
     def with_moves(
         self, actions: list[FileAction], nodes: FolderNodes, files: Scanned
     ) -> list[FileAction]:
@@ -155,12 +167,10 @@ class MovedFiles:
         entries = self._baseline.entries
         missing = [entries[each.node] for each in actions if _is_of_missing_file(each)]
         found: dict[NodeKey, Destination] = {}
-        scans: list[tuple[Neighbour, dict[str, FileMark]]] = []
-        for each in neighbours() if missing else ():
+        scans = _scans(neighbours() if missing else ())
+        for each, marks in scans:
             with suppress(FolderFaultError):
-                marks = disk_at(Path(each.path)).scan(is_synced)
                 found = self._claim(_by_identity(missing, each, marks)) | found
-                scans.append((each, marks))
         for each, marks in scans:
             # An editor that replaces a file leaves only its text to know it by.
             if notes := [e for e in missing if e.node not in found and is_note(e.path)]:
@@ -220,6 +230,17 @@ def without_moved_in(files: Scanned, neighbours: Sequence[Neighbour]) -> Scanned
         for path, file in files.items()
         if file and not any(each.had_file(file.mark) for each in neighbours)
     }
+
+
+def _scans(
+    folders: Iterable[Neighbour],
+) -> list[tuple[Neighbour, dict[str, FileMark]]]:
+    """Return each folder that can be read, with the marks of its files by path."""
+    scans = []
+    for each in folders:
+        with suppress(FolderFaultError):
+            scans.append((each, disk_at(Path(each.path)).scan(is_synced)))
+    return scans
 
 
 def _with_returns(

@@ -50,10 +50,31 @@ class RenamedFiles:
         under another name; the file at the original path is then still the note.
         """
         found = [path for path in notes if path not in self._baseline.paths]
-        known = ((self._baseline.at(path), file) for path, file in notes.items())
-        changed = [e for e, file in known if e and file and e.digest != file.digest]
-        if not (changed and found):
+        if not (found and (changed := _changed(notes, self._baseline))):
             return {}
+        others, template = self._replaced(changed)
+        return self._likely(others, template, found) if others else {}
+
+    def replaced(self, notes: Scanned) -> list[BaselineEntry]:
+        """Return the known notes at whose paths are other files with other texts."""
+        changed = [
+            each
+            for each in _changed(notes, self._baseline)
+            if (file := notes[each.path]) and file.mark.inode != each.file.inode
+        ]
+        others = self._replaced(changed)[0] if changed else {}
+        return [each for each in changed if each.node in others]
+
+    def successors(
+        self, gone: list[BaselineEntry], new: Mapping[str, bytes]
+    ) -> dict[str, NodeKey]:
+        """Map `new` files of another folder to the missing notes that they resemble."""
+        return _similar(*self._own_texts(gone), new)
+
+    def _replaced(
+        self, changed: list[BaselineEntry]
+    ) -> tuple[dict[NodeKey, str], set[str]]:
+        """Return the `_own_texts` of the notes whose files no longer resemble them."""
         before, template = self._own_texts(changed)
         now = self._disk.contents([each.path for each in changed], MAX_NOTE_BYTES)
         others = {
@@ -62,13 +83,7 @@ class RenamedFiles:
             if each.path in now
             if not BY_LINES.holds(before[each.node], _own(now[each.path], template))
         }
-        return self._likely(others, template, found) if others else {}
-
-    def successors(
-        self, gone: list[BaselineEntry], new: Mapping[str, bytes]
-    ) -> dict[str, NodeKey]:
-        """Map `new` files of another folder to the missing notes that they resemble."""
-        return _similar(*self._own_texts(gone), new)
+        return others, template
 
     def _own_texts(
         self, notes: list[BaselineEntry]
@@ -98,6 +113,12 @@ def _similar(
 ) -> dict[str, NodeKey]:
     now = {path: _own(content, template) for path, content in new.items()}
     return {path: key for key, path in similar(gone, now, BY_LINES).items()}
+
+
+def _changed(files: Scanned, baseline: Baseline) -> list[BaselineEntry]:
+    """Return the entries of the files that have other content now."""
+    known = ((baseline.at(path), file) for path, file in files.items())
+    return [e for e, file in known if e and file and e.digest != file.digest]
 
 
 def _gone(files: Scanned, baseline: Baseline) -> list[BaselineEntry]:

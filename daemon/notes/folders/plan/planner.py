@@ -214,7 +214,8 @@ class _Planner:
         item = item_at(path)
         named = (each.key for each in self._nodes.with_item(item))
         others = {*named, *self._baseline.by_item[item]} - {key}
-        if any(each in self._baseline.entries for each in others):
+        staying = (e for e in others if self._nodes.absent.get(e) is not Absence.MOVED)
+        if any(each in self._baseline.entries for each in staying):
             item = marked_path(item, NodeKey(path))
         return TakeFile(path, key, item)
 

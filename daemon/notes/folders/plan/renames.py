@@ -95,10 +95,11 @@ def clashes(nodes: FolderNodes, touched: Iterable[NodeKey]) -> Iterator[GiveItem
     """Yield actions that assign paths to new nodes, and to nodes whose paths clash.
 
     The first node keeps the path. Two devices may have used it for different files
-    while offline.
+    while offline. A note that has left for another space comes last.
     """
     for item in sorted({nodes.visible[e].item for e in touched if e in nodes.visible}):
-        first, *others = sorted(nodes.with_item(item), key=lambda e: (e.is_new, e.key))
+        named = nodes.with_item(item)
+        first, *others = sorted(named, key=lambda e: (e.is_new, e.has_left, e.key))
         if first.is_new:
             yield GiveItem(first.key, item)
         for each in others:

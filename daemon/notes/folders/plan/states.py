@@ -43,6 +43,8 @@ class NodeNow(msgspec.Struct, frozen=True):
     """The `item_tag` of each former item that it left only with a renamed folder."""
     conflicts: tuple[str, ...] = ()
     """The names of its conflict records."""
+    has_left: bool = False
+    """Whether it was moved to another space, and a late change has brought it back."""
 
     def has_new_name(self, before: NodeNow | None) -> bool:
         """Whether its file was renamed, or an existing node got its first file."""

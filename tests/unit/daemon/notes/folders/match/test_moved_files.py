@@ -88,3 +88,26 @@ def test_a_file_whose_base_the_history_lacks_deletes_no_line_unseen(
         laptop.keep("first")
         laptop.settle()
         assert laptop.read()["Plan.md"] == f"For May.\n{first}Call the farm.\n"
+
+
+@pytest.mark.parametrize("is_at_once", [False, True])
+def test_another_note_at_the_path_of_a_moved_one_gets_another_key(is_at_once):
+    """A late edit of the moved note still comes to the former key."""
+    plan, other = "Book the train.\nPack the tent.\n", "Nothing planned yet.\n"
+    with with_folders(1) as (laptop,):
+        family = laptop.folder.with_name("family")
+        family.mkdir()
+        laptop.others = OpeningSpace(neighbour_at(family), is_open=True)
+        laptop.begin()
+        laptop.write("Plan.md", plan)
+        laptop.write("Diary.md", "Dear diary.\n")
+        laptop.settle()
+
+        (laptop.folder / "Plan.md").rename(family / "Plan.md")
+        if not is_at_once:
+            laptop.settle()
+        laptop.write("Plan.md", other)
+        laptop.settle()
+
+        assert [*laptop.replica.read_store(read_pending)] == ["Plan"]
+        assert laptop.texts() == {"Diary": "Dear diary.\n", "notes/Plan": other}
