@@ -211,7 +211,7 @@ def restore(servers, open_app, backup, phrase, vault):
 
     open_settings(page, "Devices")
     press(page, "Remove")
-    expect(page.get_by_role("dialog")).to_contain_text("in these circles: Jeoloji")
+    expect(page.get_by_role("dialog")).to_contain_text("circles refuse it: Jeoloji")
     keep_picture(page, "two-people-remove")
     page.get_by_role("dialog").get_by_role("button", name="Remove").click()
     expect(page.get_by_role("dialog")).to_have_count(0)
