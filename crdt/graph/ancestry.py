@@ -9,6 +9,7 @@ from typing import Annotated, Final
 
 import msgspec
 
+from crdt.graph.moves import NoteRef
 from crdt.graph.origin import PROGRAM, item_tag
 from crdt.graph.records import Metadata, Node
 from crdt.ids import NodeKey
@@ -31,6 +32,12 @@ class Ancestry(msgspec.Struct, frozen=True, array_like=True):
     """Its path in the shared folder; empty if that was not recorded."""
     former: list[str] = []
     """The `item_tag` of the paths that it had before, the last one first."""
+    incarnations: list[str] = []
+    """Those of the shared node; empty if they were not recorded."""
+
+    @property
+    def note(self) -> NoteRef:
+        return NoteRef(self.space, self.key, (*self.incarnations,))
 
     def is_renamed_by(self, item: str, former: Sequence[str]) -> bool:
         """Whether another computer's path for the note, with its `former` ones, has a

@@ -21,11 +21,9 @@ from crdt.graph.origin import PROGRAM, incarnations
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
 
-RECORD_PREFIX: Final = f"{PROGRAM}moves/"
-"""The start of the key of each node that holds records."""
+MOVES: Final = f"{PROGRAM}moves"
 PERSONAL: Final = ""
 """Stands for the personal space where the id of a space is expected."""
-_MOVES: Final = f"{PROGRAM}moves"
 _PER_NODE: Final = 50
 
 
@@ -54,23 +52,27 @@ class Move(msgspec.Struct, frozen=True, array_like=True, order=True):
     target: NoteRef
 
 
-def recording(moves: Sequence[Move]) -> Iterator[Executable]:
-    """Yield the commands that store records in the personal space.
+def recording(
+    records: Sequence[msgspec.Struct], field: str = MOVES
+) -> Iterator[Executable]:
+    """Yield the commands that store records in a metadata `field`.
 
-    They go into unused placeholders, which are synced but never listed.
+    They go into unused placeholders, which are synced but never listed. The keys of
+    these begin with the field's name.
     """
-    for start in range(0, len(moves), _PER_NODE):
-        encoded = msgspec.json.encode(moves[start : start + _PER_NODE])
-        key = NodeKey(RECORD_PREFIX + hashlib.sha256(encoded).hexdigest()[:16])
+    for start in range(0, len(records), _PER_NODE):
+        encoded = msgspec.json.encode(records[start : start + _PER_NODE])
+        key = NodeKey(f"{field}/{hashlib.sha256(encoded).hexdigest()[:16]}")
         yield PutNode(key=key, label=key, type="placeholder")
-        yield PutUnlisted(key=key, metadata={_MOVES: msgspec.json.decode(encoded)})
+        yield PutUnlisted(key=key, metadata={field: msgspec.json.decode(encoded)})
         yield SetAside(key)
 
 
-def moves_in(node: Node) -> list[Move]:
-    """Return the records that a node holds; none if they are invalid."""
+def records_in[Record](node: Node, field: str, kind: type[Record]) -> list[Record]:
+    """Return the records that a node holds in a `field`; none if they are invalid."""
     try:
-        return msgspec.convert(node.metadata.get(_MOVES), list[Move])
+        found = msgspec.convert(node.metadata.get(field), list[object])
+        return [msgspec.convert(each, kind) for each in found]
     except msgspec.ValidationError:
         return []
 

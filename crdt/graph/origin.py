@@ -431,8 +431,11 @@ def is_erased_unaware(node: Node) -> bool:
 
 def as_returned(before: Metadata) -> Metadata:
     """Return the metadata that make a moved node a note of its own again."""
-    if not before.get(MOVED):
-        return {}
+    return as_separate(before) if before.get(MOVED) else {}
+
+
+def as_separate(before: Metadata) -> Metadata:
+    """Return the metadata that take a node out of the records of its moves."""
     cleared = dict.fromkeys(before.keys() & {MOVED, FORWARDED}, "")
     return {**cleared, _RETURNS: _returns(before) + 1}
 

@@ -5,7 +5,8 @@ from typing import Final
 
 import apsw
 
-from crdt.graph.moves import RECORD_PREFIX, Move, moves_in
+from crdt.graph.ancestry import ANCESTRY
+from crdt.graph.moves import MOVES, Move, records_in
 from crdt.graph.origin import FORMER, FORWARDED, MOVED, NOT_ERASED, moved_to
 from crdt.graph.records import Node
 from crdt.ids import KEY_END, NodeKey
@@ -17,16 +18,22 @@ _HAS_MARK: Final = f"instr(metadata, '\"{MOVED}\":[')"
 _RECORDS: Final = "FROM node WHERE key > ?1 AND key < ?1 || ?2"
 
 
-def count_records(connection: apsw.Connection) -> int:
-    """Return the number of nodes that hold records of moves. It never falls."""
+def count_records(connection: apsw.Connection, field: str = MOVES) -> int:
+    """Return the number of nodes that hold records in a `field`. It never falls."""
     query = f"SELECT count(*) {_RECORDS} AND +state > 0"
-    return int(connection.execute(query, (RECORD_PREFIX, KEY_END)).get)
+    return int(connection.execute(query, (f"{field}/", KEY_END)).get)
+
+
+def read_records[Record](
+    connection: apsw.Connection, field: str, kind: type[Record]
+) -> list[Record]:
+    query = f"SELECT {NODE_COLUMNS} {_RECORDS} AND +state > 0"
+    nodes = map(to_node, connection.execute(query, (f"{field}/", KEY_END)))
+    return [each for node in nodes for each in records_in(node, field, kind)]
 
 
 def read_moves(connection: apsw.Connection) -> list[Move]:
-    query = f"SELECT {NODE_COLUMNS} {_RECORDS} AND +state > 0"
-    rows = connection.execute(query, (RECORD_PREFIX, KEY_END))
-    return [each for node in map(to_node, rows) for each in moves_in(node)]
+    return read_records(connection, MOVES, Move)
 
 
 def moved_nodes(connection: apsw.Connection) -> list[Node]:
@@ -74,6 +81,16 @@ def with_late_changes(
     rows = [*connection.executemany(query, [(each,) for each in known])]
     found = *map(to_node, rows), *_in_feed(connection, where, after)
     return [*{each.key: each for each in found}.values()]
+
+
+def with_lineage_marks(connection: apsw.Connection, after: int | None) -> list[Node]:
+    """Return the erased nodes, and the visible ones that were moved or unshared.
+
+    It reads the feed of changes `after` a sequence; None means all nodes.
+    """
+    is_marked = f"({_HAS_MARK} OR instr(metadata, '\"{ANCESTRY}\":['))"
+    where = f"(NOT ({NOT_ERASED}) OR (+state = {VISIBLE} AND {is_marked}))"
+    return _in_feed(connection, where, after)
 
 
 def _in_feed(connection: apsw.Connection, where: str, after: int | None) -> list[Node]:

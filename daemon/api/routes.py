@@ -13,6 +13,7 @@ from crdt.errors import ConflictError
 from daemon.api import (
     attention,
     backups,
+    duplicates,
     files,
     first_run,
     invitations,
@@ -101,7 +102,7 @@ _DECLARED: Final = (
     *_declared(nodes, named, bodies, history, numbers, networks, land, edges),
     *_declared(batch, thoughts, links, search, transfer, files, notes_folders),
     *_declared(tree, mind_maps, daily_notes, packed_notes, backups, erasures),
-    *_declared(conflicts, attention, pasting, path_states, recovery_phrase),
+    *_declared(conflicts, duplicates, attention, pasting, path_states, recovery_phrase),
     *_declared(arranging, note_export, space_moves, edits, changes, token_requests),
     *_declared(phones, spaces, sharing, lifecycle, restore, internet, invitations),
     *_declared(pairing, enrolment, devices, outer_address, relays, folders),
@@ -111,6 +112,7 @@ _OF_THE_DAEMON: Final = (
     *_declared(sessions, first_run, models, outer_address, spaces, sharing),
     *(each for each in _declared(phones) if not each.phones),
     *_declared(recovery_phrase, path_states, lifecycle, restore, internet, invitations),
+    *_declared(duplicates),
     state.put_model,
 )
 _PERSONAL: Final = (

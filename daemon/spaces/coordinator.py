@@ -52,6 +52,7 @@ from transport.waiting import wait_at_most
 if TYPE_CHECKING:
     from crdt.graph.folder_records import FolderRecord, UnshareRecord
     from daemon.notes.folders.match.late_saves import SaveOutcome
+    from daemon.spaces.duplicates import Duplicates
     from daemon.spaces.vault_folders import VaultFolders
 
 logger = logging.getLogger(__name__)
@@ -163,7 +164,7 @@ class SpaceCoordinator(MeshListener):
         found = await stray_folders(person, person.personal)
         found += (*self._reported.get(PERSONAL, ()), *self._stayed)
         found += await half_moved(person)
-        if any(each.notes_folders.paths for each in person.spaces.opened):
+        if self._has_shared_files():
             found += await self._folders.left_behind(person.personal)
         return found
 
@@ -174,6 +175,16 @@ class SpaceCoordinator(MeshListener):
         from daemon.spaces.late_saves import forward_save
 
         return await forward_save(self._folders.changes, space, node, versions, saved)
+
+    @property
+    def duplicates(self) -> Duplicates | None:
+        """Finds the notes that the person has twice; None if there can be none."""
+        return self._folders.duplicates if self._has_shared_files() else None
+
+    def _has_shared_files(self) -> bool:
+        """Whether a shared space has a notes folder here, or had one in a vault."""
+        spaces, unshared = self.person.spaces.opened, self.person.unshared
+        return bool(unshared) or any(each.notes_folders.paths for each in spaces)
 
     @cached_property
     def _folders(self) -> VaultFolders:
@@ -281,9 +292,7 @@ class SpaceCoordinator(MeshListener):
             found += await self._folders.step(space_id, space)
 
     async def _follow_moves(self) -> None:
-        person = self.person
-        has_folders = any(each.notes_folders.paths for each in person.spaces.opened)
-        if has_folders and is_admitted(person.personal):
+        if self._has_shared_files() and is_admitted(self.person.personal):
             await self._folders.changes.step()
             self._left = self._folders.changes.records.graph.spaces
 

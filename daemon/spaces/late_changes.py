@@ -59,6 +59,7 @@ from daemon.notes.folders.graph.departures import (
 from daemon.notes.folders.in_owner import in_groups
 from daemon.notes.folders.note_paths import marked_path
 from daemon.notes.imports.renames import is_other_note
+from daemon.spaces.lineages import PersonLineages
 from daemon.spaces.move_records import MoveRecords, space_names
 from daemon.spaces.moved_conflicts import carry_conflicts
 from daemon.spaces.open_space import RunningSpace
@@ -89,6 +90,7 @@ class LateChanges:
     def __init__(self, person: PersonSpaces) -> None:
         self._person = person
         self.records = MoveRecords(person.personal)
+        self.lineages = PersonLineages()
         self._lock = asyncio.Lock()
         self._sequences: dict[bytes, int] = {}
         """The last position read in each space's feed, by this device's id there."""
@@ -132,6 +134,9 @@ class LateChanges:
     async def _update_records(self, spaces: Mapping[str, RunningSpace]) -> None:
         known, written = self.records.graph, await self.records.write(spaces)
         await self.records.read()
+        if any(each.target.space != PERSONAL for each in written):
+            await self.lineages.update(spaces, self.records.graph)
+            await self.lineages.announce(written, spaces)
         for each in (*written, *self.records.graph.diverged):
             self._due[each.source.space].add(each.source.key)
         if known is not self.records.graph and known.moves:

@@ -1,11 +1,10 @@
 """Reports what did not simply follow when a note moved to another space.
 
-That is an edit that would get new readers, the hidden side of a conflict, a second
-move to another space, an erasure, and an edit of this device that a member's move took
-away.
+That is the hidden side of a conflict, an edit of this device that a member's move took
+away, and the notes that `duplicates` finds.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from contextlib import suppress
 from functools import partial
 from posixpath import basename
@@ -20,11 +19,11 @@ from crdt.read_model.conflicts import moved_with_conflicts
 from crdt.read_model.graph_view import body_text
 from crdt.read_model.moved_notes import with_late_changes
 from crdt.read_model.origins import read_origins
-from crdt.read_model.past.node_past import MONTH_MS, WEEK_MS
+from crdt.read_model.past.node_past import WEEK_MS
 from crdt.replica.replica import Replica
 from crdt.store.change_feed import LAST_SEQUENCE
-from crdt.store.sources.departures import read_departure, read_erased_departures
-from daemon.notes.folders.graph.departures import present_node
+from crdt.store.sources.departures import read_departure
+from daemon.spaces.duplicates import Duplicates, edited_while_moved
 from daemon.spaces.late_changes import LateChanges
 from daemon.spaces.moved_conflicts import NodeWithText, has_hidden_sides
 from daemon.spaces.open_space import RunningSpace
@@ -32,23 +31,9 @@ from daemon.system.attention import Attention
 from fractality_client.messages import Message
 from fractality_client.platform import quote
 
-_EDITED_FIX: Final = Message(
-    "attention.edited_while_moved.fix",
-    "Copy what belongs into the moved note. Then delete this one.",
-)
-_MOVED_TWICE_FIX: Final = Message(
-    "attention.moved_twice.fix", "Compare the two notes, and delete one."
-)
 _HIDDEN: Final = Message(
     "attention.conflict_not_shared",
     "a conflict of this note has text that its file lacks, and that was not shared",
-)
-_ERASED: Final = Message(
-    "attention.erased_while_moved",
-    "another computer erased it in its former space while you moved it",
-)
-_ERASED_FIX: Final = Message(
-    "attention.erased_while_moved.fix", "If it should be gone, erase it here too."
 )
 _FORWARDED: Final = Message(
     "attention.edit_moved_out",
@@ -59,8 +44,8 @@ _FORWARDED: Final = Message(
 class NotesLeftBehind:
     """Finds the notes of one space that need attention after a move."""
 
-    def __init__(self, changes: LateChanges) -> None:
-        self._changes = changes
+    def __init__(self, changes: LateChanges, duplicates: Duplicates) -> None:
+        self._changes, self._duplicates = changes, duplicates
         self._events = -1
         self._with_hidden_sides: list[Node] = []
         self._sequence: int | None = None
@@ -80,9 +65,8 @@ class NotesLeftBehind:
             if self._with_hidden_sides:  # a successor is stored without an event
                 found += await space.owner.run(partial(self._hidden_conflicts, name))
             await self._changes.records.read()
-            found += await self._revived(name)
-            found += await self._diverged(name, since_ms := space.wall_ms() - MONTH_MS)
-            found += await self._erased(space, since_ms)
+            found += await self._unrecorded(name)
+            found += await self._duplicates.attention(name)
         return [*found, *self._forwarded(name, space)]
 
     def _read(self, replica: Replica) -> None:
@@ -106,40 +90,20 @@ class NotesLeftBehind:
             if _has_new_readers(replica, space, node)
         ]
 
-    async def _revived(self, space: str) -> list[Attention]:
-        """Return a notice for each moved note that is visible beside its successor."""
-        graph, pairs, unrecorded = self._changes.records.graph, [], list[str]()
-        for node in self._nodes:
-            note, path = NoteRef.of(space, node), item_in(node.metadata)
-            if path is None or node.deleted_ms is not None:
-                continue
-            if graph.moves_of(note):
-                others = await self._paths(graph.successors(note))
-                pairs += [(path, to) for _, to in others[:1]]
-            else:
-                unrecorded.append(path)
-        namesakes = await self._find_namesakes(space, unrecorded)
-        pairs += ((e, to) for e in unrecorded if (to := namesakes.get(basename(e))))
-        return [_edited(*each) for each in pairs]
-
-    async def _diverged(self, space: str, since_ms: int) -> list[Attention]:
-        """Return a notice for each note here that a device also moved elsewhere."""
-        graph, found = self._changes.records.graph, list[Attention]()
-        for move in (each for each in graph.diverged if each.time_ms > since_ms):
-            ends = await self._paths(graph.successors(move.source))
-            found += (_moved_twice(at, ends[0][1]) for e, at in ends[1:] if e == space)
-        return found
-
-    async def _erased(self, space: RunningSpace, since_ms: int) -> list[Attention]:
-        """Return a notice for each successor of a note that was erased meanwhile."""
-        erased = await space.owner.run(lambda e: e.read_store(read_erased_departures))
+    async def _unrecorded(self, space: str) -> list[Attention]:
+        """Return a notice for each moved note that is visible beside a namesake in
+        another space, and whose move has no record.
+        """
         graph = self._changes.records.graph
-        return [
-            Attention("notice", "conflict", path, _ERASED, _ERASED_FIX)
-            for each in erased.values()
-            if each.target and each.time_ms > since_ms
-            for _, path in await self._paths(graph.successors(each.target))
+        paths = [
+            path
+            for node in self._nodes
+            if node.deleted_ms is None and (path := item_in(node.metadata))
+            if not graph.moves_of(NoteRef.of(space, node))
         ]
+        namesakes = await self._find_namesakes(space, paths)
+        pairs = ((each, namesakes.get(basename(each))) for each in paths)
+        return [edited_while_moved(path, to) for path, to in pairs if to]
 
     def _forwarded(self, name: str, space: RunningSpace) -> Iterator[Attention]:
         """Yield a notice for each edit of this device that another member took away."""
@@ -157,17 +121,6 @@ class NotesLeftBehind:
                 )
                 path = item_in(node.metadata) or node.key
                 yield Attention("notice", "conflict", path, _FORWARDED, fix)
-
-    async def _paths(self, notes: Sequence[NoteRef]) -> list[tuple[str, str]]:
-        """Return (space, path) of each of these notes that is visible."""
-        found: list[tuple[str, str]] = []
-        for each in notes:
-            space = self._changes.spaces.get(each.space)
-            if space and (
-                node := await space.owner.run(partial(present_node, note=each))
-            ):
-                found.append((each.space, item_in(node.metadata) or node.label))
-        return found
 
     async def _find_namesakes(self, space: str, paths: list[str]) -> dict[str, str]:
         """Return the other spaces' paths of files with the names of `paths`.
@@ -194,25 +147,6 @@ class NotesLeftBehind:
 
 def _origins(source: str, replica: Replica) -> list[tuple[NodeKey, Origin]]:
     return replica.read_store(partial(read_origins, source=source))
-
-
-def _edited(path: str, successor: str) -> Attention:
-    cause = Message(
-        "attention.edited_while_moved",
-        "it was changed while it was moved to another space, so both spaces have it."
-        " There it is {path}",
-        path=successor,
-    )
-    return Attention("notice", "conflict", path, cause, _EDITED_FIX)
-
-
-def _moved_twice(path: str, other: str) -> Attention:
-    cause = Message(
-        "attention.moved_twice",
-        "two of your computers moved it to different places. The other is {path}",
-        path=other,
-    )
-    return Attention("notice", "conflict", path, cause, _MOVED_TWICE_FIX)
 
 
 def _has_new_readers(replica: Replica, space: str, node: Node) -> bool:

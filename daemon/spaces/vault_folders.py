@@ -51,6 +51,7 @@ from daemon.notes.folders.in_owner import in_groups
 from daemon.notes.folders.note_paths import item_at
 from daemon.notes.folders.notes_disk import disk_at
 from daemon.notes.folders.report import NotesFolderReport
+from daemon.spaces.duplicates import Duplicates
 from daemon.spaces.late_changes import LateChanges
 from daemon.spaces.left_behind import NotesLeftBehind
 from daemon.spaces.open_space import (
@@ -76,8 +77,9 @@ class VaultFolders:
         self._personal = person.personal
         self._embeds: dict[str, tuple[MissingEmbeds, bytes, list[str]]] = {}
         self.changes = changes = LateChanges(person)
+        self.duplicates = Duplicates(person, changes)
         self._left_behind = defaultdict[DeviceId, NotesLeftBehind](
-            partial(NotesLeftBehind, changes)
+            partial(NotesLeftBehind, changes, self.duplicates)
         )
         """One finder per space, keyed by this device's id there, which changes with its
         store.

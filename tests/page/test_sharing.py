@@ -15,6 +15,7 @@ from tests.support.daemons.households import (
     wait_calm,
     wait_role,
 )
+from tests.system.test_duplicates import edit_while_moved_in
 from tests.system.test_sharing import personal_items
 
 
@@ -144,3 +145,20 @@ def test_a_folder_is_unshared_after_a_question(browser):
 
             wait_until(lambda: personal_items(ada) == {"family/Roof.md"})
             expect(page.get_by_role("button", name="Stop sharing")).to_have_count(0)
+
+
+def test_a_note_that_exists_twice_is_compared_and_settled(browser):
+    """*Review conflicts* leads to it, and its words that differ are marked."""
+    with household() as house:
+        ada, _ = edit_while_moved_in(house)
+        with signed_in(browser, ada.api) as page:
+            page.get_by_role("link", name="Review conflicts").click()
+            card = page.get_by_role("region", name="A note exists twice")
+            expect(card.locator("mark")).to_have_text(["2", "3"])
+            check(page, "duplicate")
+
+            card.get_by_role("button", name="Keep only this").first.click()
+
+            expect(card).to_have_count(0)
+            expect(page.get_by_text("Dose.md is in the trash.")).to_be_visible()
+            wait_until(lambda: {*files_of(ada)} == {"family/Dose.md", "family/List.md"})

@@ -16,7 +16,6 @@ from crdt.store.sources.notes_folders import UNMARKED, FileMark
 
 _PENDING: Final = "moving "
 _RECORDED: Final = "moved "
-_ERASED: Final = "erased while moved "
 
 
 class Destination(msgspec.Struct, frozen=True, array_like=True):
@@ -53,12 +52,11 @@ class Departure(msgspec.Struct, frozen=True, array_like=True):
 
 def read_pending(connection: apsw.Connection) -> dict[NodeKey, Departure]:
     """Return the departures whose moves have no record yet."""
-    return _read_all(connection, _PENDING)
-
-
-def read_erased_departures(connection: apsw.Connection) -> dict[NodeKey, Departure]:
-    """Return the departures of notes that another device erased concurrently."""
-    return _read_all(connection, _ERASED)
+    query = "SELECT name, value FROM setting WHERE name >= ? AND name < ?"
+    return {
+        NodeKey(name.removeprefix(_PENDING)): _decode(value)
+        for name, value in connection.execute(query, (_PENDING, _PENDING + KEY_END))
+    }
 
 
 def read_departure(connection: apsw.Connection, key: NodeKey) -> Departure | None:
@@ -70,11 +68,12 @@ def write_departure(
     connection: apsw.Connection, key: NodeKey, departure: Departure, *, is_pending: bool
 ) -> None:
     forget_departure(connection, key)
-    prefix = _PENDING if is_pending else _RECORDED if departure.digest else _ERASED
-    connection.execute(
-        "INSERT OR REPLACE INTO setting (name, value) VALUES (?, ?)",
-        (prefix + key, msgspec.msgpack.encode(departure)),
-    )
+    if is_pending or departure.digest:  # else there is nothing left to forward
+        name = (_PENDING if is_pending else _RECORDED) + key
+        connection.execute(
+            "INSERT OR REPLACE INTO setting (name, value) VALUES (?, ?)",
+            (name, msgspec.msgpack.encode(departure)),
+        )
 
 
 def forget_departure(connection: apsw.Connection, key: NodeKey) -> None:
@@ -85,11 +84,12 @@ def forget_departure(connection: apsw.Connection, key: NodeKey) -> None:
 def end_departure(
     connection: apsw.Connection, key: NodeKey, *, is_erased: bool
 ) -> None:
-    """Forget a departure. If its note `is_erased`, keep it without the text."""
-    pending = _read(connection, _PENDING + key)
-    if is_erased and (found := pending or read_departure(connection, key)):
+    """Forget a departure. If its note `is_erased`, keep a pending one without the text:
+    the record of the move lets the person see that the note lives on.
+    """
+    if is_erased and (found := _read(connection, _PENDING + key)):
         blank = msgspec.structs.replace(found, digest=b"", content=None)
-        write_departure(connection, key, blank, is_pending=pending is not None)
+        write_departure(connection, key, blank, is_pending=True)
     else:
         forget_departure(connection, key)
 
@@ -97,14 +97,6 @@ def end_departure(
 def _read(connection: apsw.Connection, name: str) -> Departure | None:
     value = connection.execute("SELECT value FROM setting WHERE name = ?", (name,)).get
     return None if value is None else _decode(value)
-
-
-def _read_all(connection: apsw.Connection, prefix: str) -> dict[NodeKey, Departure]:
-    query = "SELECT name, value FROM setting WHERE name >= ? AND name < ?"
-    return {
-        NodeKey(name.removeprefix(prefix)): _decode(value)
-        for name, value in connection.execute(query, (prefix, prefix + KEY_END))
-    }
 
 
 _decode: Final = msgspec.msgpack.Decoder(Departure).decode

@@ -4,6 +4,7 @@ import { abilities } from "../api/abilities.ts";
 import type { SpaceId } from "../api/space.ts";
 import { vaultSpaces } from "../api/spaces.ts";
 import { ConflictsCard } from "../conflicts/card.tsx";
+import { DuplicateCard } from "../conflicts/duplicate.tsx";
 import { ErasureCard } from "../erasing/card.tsx";
 import { FolderCards } from "../notes/cards.tsx";
 import { FolderOffers } from "../notes/offers.tsx";
@@ -17,6 +18,7 @@ export function Cards({ space }: { space: SpaceId }) {
       <ConflictsCard />
       {abilities.canAdminister && (
         <>
+          <DuplicateCard />
           {spaces.map((each) => (
             <ErasureCard key={each} space={each} />
           ))}

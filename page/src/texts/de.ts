@@ -700,6 +700,12 @@ export const de: Texts = {
     what: "Diese Notizen wurden widersprüchlich geändert. Beide Versionen sind erhalten.",
     more: "… und weitere",
   },
+  duplicate: {
+    title: (count) => (count === 1 ? "Eine Notiz gibt es doppelt" : `${count} Notizen gibt es doppelt`),
+    what: "Sie wurde verschoben, während ein anderer Computer sie änderte oder auch verschob. Behältst du eine, kommt die andere in den Papierkorb; eine geteilte für alle Mitglieder.",
+    only: "Nur diese behalten",
+    trashed: (path) => `${path} ist im Papierkorb.`,
+  },
   model: {
     name: "Suche nach Bedeutung",
     forSearch: (size) =>
@@ -2198,11 +2204,11 @@ export const messages: MessageTable = {
   "attention.edited_while_moved.fix": "Kopiere in die verschobene Notiz, was dorthin gehört. Lösche dann diese.",
   "attention.embeds": "die Mitglieder sehen {count} der Dateien nicht, die seine Notizen einbetten, etwa {name}",
   "attention.embeds.fix": "Zum Auflisten und Aufnehmen: fractality space share {path}",
-  "attention.erased_while_moved": "ein anderer Computer hat sie in ihrem früheren Bereich endgültig gelöscht, während du sie verschoben hast",
+  "attention.erased_while_moved": "sie wurde in dem Bereich, aus dem sie kam, endgültig gelöscht, aber nicht hier",
   "attention.erased_while_moved.fix": "Wenn sie verschwinden soll, lösche sie auch hier endgültig.",
   "attention.fault": "ein interner Fehler ({errors}) hat eine Verbindung oder eine Übertragung beendet",
   "attention.fault.fix": "Es wird erneut versucht. Das ist ein Programmfehler: Bitte melde ihn, mit dem Protokoll.",
-  "attention.moved_twice": "zwei deiner Computer haben sie an verschiedene Orte verschoben. Der andere ist {path}",
+  "attention.moved_twice": "zwei Computer haben sie an verschiedene Orte gebracht; nun hast du sie doppelt. Die andere ist {path}",
   "attention.moved_twice.fix": "Vergleiche die beiden Notizen, und lösche eine.",
   "attention.saved_after_move": "sie wurde hier gespeichert, nachdem sie verschoben oder umbenannt worden war; ihre Änderungen stehen deshalb in {path}",
   "attention.saved_after_move.fix": "Öffne jene Datei in deinem Editor. Wenn die Notiz hierher gehört, verschiebe die Datei zurück.",
@@ -2317,6 +2323,8 @@ export const messages: MessageTable = {
   "daily.none": "Für diesen Tag gibt es keine tägliche Notiz.",
   "editor_file.symbolic_link":
     "das ist ein symbolischer Link, daher werden Obsidians Dateien dort nicht abgeglichen",
+  "duplicate.read_only": "Du darfst diesen Bereich nur lesen. Nichts wurde geändert.",
+  "duplicate.settled": "Diese Notizen sind keine Duplikate mehr. Nichts wurde geändert.",
   "events.one_space": "Ein Programm oder ein Ticket erhält nur die Ereignisse eines Bereichs.",
   "file.no_text": "Es wurde kein Text ausgelesen: Das ist kein PDF, kein Canvas und keine Textdatei, oder dieses Gerät hat die Datei noch nicht gelesen.",
   "folder.in_notes_folder": "Er darf nicht im Notizordner {path} liegen, wo seine Dateien synchronisiert würden.",

@@ -696,6 +696,12 @@ export const en = {
     what: "These notes have conflicting changes. Both versions were kept.",
     more: "… and more",
   },
+  duplicate: {
+    title: (count: number): string => (count === 1 ? "A note exists twice" : `${count} notes exist twice`),
+    what: "It was moved while another computer changed or moved it too. If you keep one, the other goes to the trash; a shared one does so for all members.",
+    only: "Keep only this",
+    trashed: (path: string) => `${path} is in the trash.`,
+  },
   model: {
     name: "Search by meaning",
     forSearch: (size: number) =>

@@ -370,6 +370,7 @@ EXAMPLES: Final = {
     "GET /v1/nodes/{key}/diff": Example("a"),
     "GET /v1/trash/{key}": Example("trashed"),
     "GET /v1/conflicts": Example(),
+    "GET /v1/duplicates": Example(),
     "POST /v1/nodes/{key}/conflicts": Example(
         "a", document={"keep": "both"}, broken={"keep": (1, None, "all")}
     ),
@@ -559,6 +560,11 @@ EXAMPLES: Final = {
         document={"path": "/absent"},
         refusal=422,
         broken={"path": (1, None, "", "/a\0")},
+    ),
+    "POST /v1/duplicates": Example(
+        document={"first": {"key": "a"}, "second": {"key": "b"}, "keep": "both"},
+        refusal=409,
+        broken={"first": (1, None, {}), "keep": (1, None, "neither")},
     ),
     "POST /v1/spaces/move": Example(
         document={"paths": ["/absent/a"], "to": "/absent"},

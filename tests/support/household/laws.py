@@ -95,8 +95,14 @@ def _check_written(history, found, file):
 
 
 def _check_erased(history, found, file):
-    """Only the lines of a concurrent edit outlast an erasure."""
+    """Only the lines of a concurrent edit outlast an erasure, or a shared note that a
+    notice names to the person who erased it. The other member is not told of that.
+    """
+    shared = (e for e in found.named if not (found.owner(e) or found.owner(file)))
+    told = {each.person for each in shared}
     for erasure in (e for e in history.edits_of(found.owner(file)) if e.is_erasure):
+        if erasure.person in told:
+            continue
         others = [e for e in history.edits if e.computer != erasure.computer]
         edited = found.disputed.union(
             *(each.added | each.relinked for each in others),

@@ -16,6 +16,7 @@ from crdt.graph.origin import (
     folder_renames,
     is_made_in,
     is_mixture,
+    moved_to,
     origin_of,
     shown_metadata,
 )
@@ -85,7 +86,10 @@ class AttachmentNodes:
         """Yield commands that write an attachment's description, time and mode."""
         item, entry = stored.item, stored.entry
         own = stored.own | as_dated(stored.digest, stored.mark.time_ns // 1_000_000)
-        own |= first_meetings.birth_marks(replica, self._settings, key, item)
+        node = any_node(replica, key)
+        # A late change of a moved attachment is no new file, so it keeps the mark.
+        if not (entry and entry.node == key and node and moved_to(node) is not None):
+            own |= first_meetings.birth_marks(replica, self._settings, key, item)
         modes = NEW_FILE if entry is None else entry.modes
         own |= self._modes.marks(replica, key, stored.mode, modes)
         return self._putting(replica, item, _new_node(key, item, stored.file), own)

@@ -33,6 +33,7 @@ from crdt.graph.file_modes import shared_mode
 from crdt.graph.origin import (
     became,
     former_items,
+    incarnations,
     is_erased,
     item_in,
     item_tag,
@@ -438,7 +439,8 @@ def _add_attachments(
 def _ancestry(
     folder: UnsharedFolder, entry: BaselineEntry, versions: list[str]
 ) -> Ancestry:
-    former = _former_items(folder, entry)
+    former, node = _former_items(folder, entry), _shared_node(folder, entry.node)
+    tags = [*incarnations(node)] if node else []
     return Ancestry(
-        folder.space, entry.node, folder.request, versions, entry.item, former
+        folder.space, entry.node, folder.request, versions, entry.item, former, tags
     )

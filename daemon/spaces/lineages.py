@@ -1,0 +1,158 @@
+"""Reads the lineages of a person's notes, and tells members of their moves."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from functools import partial
+from typing import Final
+
+from crdt.graph.ancestry import Ancestry, ancestry_of
+from crdt.graph.lineages import (
+    LINEAGE_RECORDS,
+    Lineage,
+    LineageRecord,
+    lineage_key,
+    lineage_tags,
+    lineages,
+)
+from crdt.graph.moves import PERSONAL, Move, MoveGraph, NoteRef, recording
+from crdt.graph.origin import has_left, is_erased_unaware
+from crdt.ids import DeviceId, NodeKey
+from crdt.read_model.moved_notes import count_records, read_records, with_lineage_marks
+from crdt.read_model.past.node_past import UNDO_REQUEST
+from crdt.replica.replica import Replica
+from crdt.store.change_feed import LAST_SEQUENCE
+from daemon.spaces.open_space import RunningSpace
+
+_MOST_TAGS: Final = 16
+
+
+class SpaceMarks:
+    """What the nodes of one space say of lineages. Entries stay when their nodes
+    change, so that the feed of changes is read only once.
+    """
+
+    def __init__(self, space: str) -> None:
+        self._space = space
+        self._events = self._records = -1
+        self._sequence: int | None = None
+        self.version = 0
+        """It rises with each new entry."""
+        self.revived: frozenset[NoteRef] = frozenset()
+        """The notes that left for another space, and were visible afterwards."""
+        self.erased: frozenset[NodeKey] = frozenset()
+        """The nodes that were erased by a device which knew of no move."""
+        self.unshared: Mapping[NoteRef, tuple[Ancestry, int]] = {}
+        """The notes that an unsharing has made, each with the time."""
+        self.records: Sequence[LineageRecord] = ()
+
+    async def update(self, space: RunningSpace) -> None:
+        if (events := space.owner.replica.totals.events) != self._events:
+            await space.owner.run(self._read)
+            self._events = events
+
+    def _read(self, replica: Replica) -> None:
+        """Replace the attributes instead of changing them: the loop may read them."""
+        nodes = replica.read_store(partial(with_lineage_marks, after=self._sequence))
+        self._sequence = replica.read_store(lambda e: e.execute(LAST_SEQUENCE).get)
+        notes = {NoteRef.of(self._space, each): each for each in nodes}
+        visible = {e: node for e, node in notes.items() if node.deleted_ms is None}
+        revived = {e for e, node in visible.items() if has_left(node)} - self.revived
+        erased = {each.key for each in nodes if is_erased_unaware(each)} - self.erased
+        unshared = {
+            note: (ancestry, node.updated_ms)
+            for note, node in visible.items()
+            if note not in self.unshared and not replica.is_shared
+            if (ancestry := ancestry_of(node)) and ancestry.incarnations
+        }
+        count = replica.read_store(partial(count_records, field=LINEAGE_RECORDS))
+        if revived or erased or unshared or count != self._records:
+            self.revived, self.erased = self.revived | revived, self.erased | erased
+            self.unshared, self._records = {**self.unshared, **unshared}, count
+            read = partial(read_records, field=LINEAGE_RECORDS, kind=LineageRecord)
+            self.records = replica.read_store(read)
+            self.version += 1
+
+
+class PersonLineages:
+    """The lineages of the notes in a person's open spaces."""
+
+    def __init__(self) -> None:
+        self.all: Sequence[Lineage] = ()
+        self.marks: Mapping[str, SpaceMarks] = {}
+        """By the name of the space."""
+        self._by_device: dict[DeviceId, SpaceMarks] = {}
+        """This device's id in a space changes with its store."""
+        self._state: object = None
+
+    async def update(
+        self, spaces: Mapping[str, RunningSpace], graph: MoveGraph
+    ) -> None:
+        """Read what has changed. `all` is a new list only if something has."""
+        devices = {name: each.identity.device for name, each in spaces.items()}
+        marks = {
+            name: self._by_device.setdefault(device, SpaceMarks(name))
+            for name, device in devices.items()
+        }
+        for name, each in marks.items():
+            await each.update(spaces[name])
+        state = graph, [(each, each.version) for each in marks.values()]
+        if state != self._state:
+            self.marks, self._state = marks, state
+            self.all = self._grouped(spaces, [*graph.moves, *self.unsharings()])
+
+    def unsharings(self) -> Iterator[Move]:
+        """Yield a move from each unshared note to its personal copy."""
+        for note, (ancestry, time_ms) in self.marks[PERSONAL].unshared.items():
+            yield Move(time_ms, ancestry.note, note)
+
+    async def announce(
+        self, moves: Sequence[Move], spaces: Mapping[str, RunningSpace]
+    ) -> None:
+        """Record the former shared nodes of moved notes in their new shared spaces.
+
+        Members who moved the same notes then see that they have them twice.
+        """
+        of_note = {note: each for each in self.all for note in each.notes}
+        keys, records = _keys(spaces), defaultdict[str, list[LineageRecord]](list)
+        for move in moves:
+            to, lineage = move.target, of_note.get(move.target, Lineage())
+            former = (e for e in lineage.notes if e.space in keys and not e.is_same(to))
+            own = [tag for e in former for tag in lineage_tags(keys[e.space], e)]
+            if own and to.space in keys:
+                tags = (*dict.fromkeys((*own, *sorted(lineage.tags))),)[:_MOST_TAGS]
+                record = LineageRecord(move.time_ms, to.key, to.incarnations, tags)
+                records[to.space].append(record)
+        for name, some in records.items():
+            space = spaces[name]
+            await space.owner.run(partial(_write, some, space.wall_ms()))
+
+    def _grouped(
+        self, spaces: Mapping[str, RunningSpace], moves: Sequence[Move]
+    ) -> list[Lineage]:
+        tagged: list[tuple[NoteRef, Sequence[str], int]] = [
+            (NoteRef(name, each.key, each.incarnations), each.tags, each.time_ms)
+            for name, marks in self.marks.items()
+            for each in marks.records
+        ]
+        notes = {note for each in moves for note in (each.source, each.target)}
+        notes.update(note for note, _, _ in tagged)
+        notes.update(*(each.revived for each in self.marks.values()))
+        known, keys = {tag for _, tags, _ in tagged for tag in tags}, _keys(spaces)
+        tagged += (
+            (note, sorted(tags), 0)
+            for note in notes
+            if known and note.space in keys
+            if (tags := known.intersection(lineage_tags(keys[note.space], note)))
+        )
+        return lineages(moves, tagged)
+
+
+def _keys(spaces: Mapping[str, RunningSpace]) -> dict[str, bytes]:
+    """Return the `lineage_key` of each shared space."""
+    shared = (each for each in spaces.items() if each[0] != PERSONAL)
+    return {name: lineage_key(each.identity.person_secret) for name, each in shared}
+
+
+def _write(records: Sequence[LineageRecord], now_ms: int, replica: Replica) -> None:
+    if replica.may_write:
+        replica.apply(recording(records, LINEAGE_RECORDS), now_ms, UNDO_REQUEST)

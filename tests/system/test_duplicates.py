@@ -1,0 +1,106 @@
+"""A note that moves have left in two places is named, compared and settled."""
+
+from tests.support.daemons.daemons import wait_until
+from tests.support.daemons.households import (
+    codes,
+    files_of,
+    household,
+    join_with_folder,
+    run,
+    save,
+    share,
+    vault,
+    wait_calm,
+)
+from tests.system.test_late_changes import NOTE, move, pause
+from tests.system.test_sharing import two_computers
+
+FILES = {"family/List.md": "eggs\n", "Dose.md": NOTE(2)}
+
+
+def duplicates(daemon):
+    return daemon.api.get("/v1/duplicates")["items"]
+
+
+def settle(daemon, pair, keep):
+    sides = {e: {"space": pair[e]["space"], "key": pair[e]["key"]} for e in pair}
+    return daemon.api.request("POST", "/v1/duplicates", sides | {"keep": keep}).status
+
+
+def edit_while_moved_in(house):
+    """Return two computers that have `Dose.md`, and a shared one without its edit."""
+    ada, desk = two_computers(house, FILES)
+    share(ada)
+    wait_calm(ada, desk)
+    wait_until(lambda: files_of(desk) == FILES)
+    pause(desk, is_paused=True)
+    move(ada, "Dose.md", "family/Dose.md")
+    save(desk, {"Dose.md": NOTE(3)})
+    wait_until(
+        lambda: b"3 ml" in desk.api.request("GET", "/v1/nodes/Dose/body").content
+    )
+    pause(desk, is_paused=False)
+    both = FILES | {"Dose.md": NOTE(3), "family/Dose.md": NOTE(2)}
+    wait_until(lambda: files_of(ada) == files_of(desk) == both)
+    wait_until(lambda: duplicates(ada) and duplicates(desk))
+    return ada, desk
+
+
+def test_keeping_both_ends_the_notice_on_every_computer():
+    """A second answer, as from another tab, changes nothing."""
+    with household() as house:
+        ada, desk = edit_while_moved_in(house)
+        (pair,) = duplicates(desk)
+        assert [pair] == duplicates(ada)
+        assert (pair["first"]["text"], pair["second"]["text"]) == (NOTE(2), NOTE(3))
+        assert pair["second"]["space"] is None
+
+        assert settle(desk, pair, "both") == 204
+
+        assert settle(desk, pair, "first") == 409
+        wait_until(lambda: not duplicates(ada))
+        wait_calm(ada, desk)
+        assert "attention.edited_while_moved" not in codes(ada) | codes(desk)
+        assert {*files_of(ada)} == {*FILES, "family/Dose.md"}
+
+
+def test_a_member_sees_that_another_has_moved_the_same_note():
+    """Only the tag of Bob's moves tells Ada, who took the note out meanwhile."""
+    with household() as house:
+        ada, bob = house.first("ada"), house.first("bob")
+        save(ada, {"family/Dose.md": NOTE(2), "family/List.md": "eggs\n"})
+        house.keep_vaults(ada, bob)
+        join_with_folder(ada, share(ada), bob)
+        wait_until(lambda: "family/Dose.md" in files_of(bob))
+        wait_calm(ada, bob)
+        pause(bob, is_paused=True)
+        move(ada, "family/Dose.md", "Dose.md")
+        for path, to in (("family/Dose.md", "."), ("Dose.md", "family/old")):
+            body = {"paths": [str(vault(bob) / path)], "to": str(vault(bob) / to)}
+            assert bob.api.request("POST", "/v1/spaces/move", body).status == 200
+        pause(bob, is_paused=False)
+
+        wait_until(lambda: "attention.moved_twice" in codes(ada))
+        (pair,) = duplicates(ada)
+        assert {each["path"] for each in pair.values()} == {"old/Dose.md", "Dose.md"}
+        assert not duplicates(bob)
+
+        shared = "first" if pair["first"]["space"] else "second"
+        assert settle(ada, pair, shared) == 204
+        wait_until(lambda: {*files_of(ada)} == {"family/old/Dose.md", "family/List.md"})
+        assert not duplicates(ada)
+
+
+def test_every_computer_names_a_note_that_has_outlived_its_erasure():
+    with household() as house:
+        ada, desk = two_computers(house, FILES)
+        share(ada)
+        wait_calm(ada, desk)
+        wait_until(lambda: files_of(desk) == FILES)
+        pause(desk, is_paused=True)
+        move(ada, "Dose.md", "family/Dose.md")
+        run(desk, "erase", vault(desk) / "Dose.md", "--yes")
+
+        pause(desk, is_paused=False)
+
+        wait_until(lambda: "attention.erased_while_moved" in codes(ada) & codes(desk))
