@@ -40,7 +40,7 @@ class DuplicateNote(msgspec.Struct, frozen=True):
     """The id of a shared space; null for the personal one."""
     key: str
     path: str
-    """Its path in its notes folder, or else its label."""
+    """Its path in the vault or notes folder, or else its label."""
     text: str | None
     """The text of its file; null if it is an attachment or has no file."""
 

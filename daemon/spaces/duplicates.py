@@ -43,7 +43,7 @@ _ERASED_FIX: Final = Message(
 
 
 class PlacedNote(msgspec.Struct, frozen=True):
-    """A visible node, with the name of its space and its path there."""
+    """A visible node, with the name of its space and its path in the vault."""
 
     space: str
     node: Node
@@ -164,13 +164,15 @@ class Duplicates:
     ) -> list[PlacedNote]:
         """Return the visible ones of some notes, except those of unshared folders."""
         unshared = {(each.space, each.source) for each in self._person.unshared}
+        tops = {(e.space, e.source): f"{e.path}/" for e in self._person.folders}
         found: dict[tuple[str, str], PlacedNote] = {}
         for each in notes:
             space, read = spaces.get(each.space), partial(present_node, note=each)
             node = await space.owner.run(read) if space else None
             origin = origin_of(node) if node else None
             if node and not (origin and (each.space, origin.source) in unshared):
-                path = origin.item if origin else node.label
+                top = tops.get((each.space, origin.source), "") if origin else ""
+                path = top + origin.item if origin else node.label
                 found[each.space, node.key] = PlacedNote(each.space, node, path)
         return [*found.values()]
 

@@ -82,7 +82,7 @@ def test_a_member_sees_that_another_has_moved_the_same_note():
 
         wait_until(lambda: "attention.moved_twice" in codes(ada))
         (pair,) = duplicates(ada)
-        assert {each["path"] for each in pair.values()} == {"old/Dose.md", "Dose.md"}
+        assert {e["path"] for e in pair.values()} == {"family/old/Dose.md", "Dose.md"}
         assert not duplicates(bob)
 
         shared = "first" if pair["first"]["space"] else "second"

@@ -115,7 +115,8 @@ class MovedFiles:
         awake_ms: Callable[[], int],
     ) -> None:
         self._disk, self._baseline, self._renames = disk, baseline, renames
-        self._others = others
+        self._others, self._awake_ms = others, awake_ms
+        self._began_ms = awake_ms()
         self._claimed = RecentFiles[str](awake_ms)
         """The files that were found: each is the successor of one note only."""
         self.arrivals: Final = RecentFiles[str](awake_ms)
@@ -199,10 +200,11 @@ class MovedFiles:
         folder: Neighbour,
         marks: Mapping[str, FileMark],
     ) -> dict[NodeKey, Destination]:
-        claimed, notes = (
-            self._claimed.all(),
-            filter(is_note, marks.keys() - folder.settled()),
-        )
+        paths, claimed = marks.keys() - folder.settled(), self._claimed.all()
+        if self._awake_ms() < self._began_ms + _RECENT_MS:
+            # The other folder may have read the file just before the daemon stopped.
+            paths |= _later_namesakes(missing, marks)
+        notes = filter(is_note, paths)
         new = sorted(
             e for e in notes if _place(folder.source, item_at(e)) not in claimed
         )
@@ -297,6 +299,18 @@ def _by_identity(
         if at := next((paths[each] for each in known if each in paths), None):
             found[entry.node] = _destination(folder, at, marks[at])
     return found
+
+
+def _later_namesakes(
+    missing: Sequence[BaselineEntry], marks: Mapping[str, FileMark]
+) -> set[str]:
+    """Return the paths of later files that have the name of a missing one."""
+    saved_ns = {basename(each.path): each.file.time_ns for each in missing}
+    return {
+        path
+        for path, mark in marks.items()
+        if mark.time_ns > saved_ns.get(basename(path), mark.time_ns)
+    }
 
 
 def _removed_by(folder: Neighbour, missing: Sequence[BaselineEntry]) -> list[NodeKey]:

@@ -4,6 +4,7 @@ import os
 from dataclasses import dataclass
 
 import pytest
+from msgspec.structs import replace
 
 from crdt.store.sources.departures import read_pending
 from daemon.notes.folders.match.late_saves import KeptSave
@@ -111,3 +112,31 @@ def test_another_note_at_the_path_of_a_moved_one_gets_another_key(is_at_once):
 
         assert [*laptop.replica.read_store(read_pending)] == ["Plan"]
         assert laptop.texts() == {"Diary": "Dear diary.\n", "notes/Plan": other}
+
+
+@pytest.mark.parametrize("is_at_start", [False, True])
+def test_a_rewritten_file_that_the_other_space_has_read_is_found_at_a_start(
+    is_at_start,
+):
+    """Otherwise it is a copy, and its original is deleted."""
+    plan = "Book the train.\nPack the tent.\n"
+    with with_folders(1) as (laptop,):
+        family = laptop.folder.with_name("family")
+        family.mkdir()
+        folder = replace(neighbour_at(family), settled=lambda: {"Plan.md"})
+        laptop.others = OpeningSpace(folder, is_open=True)
+        laptop.begin()
+        laptop.write("Plan.md", plan)
+        laptop.write("Diary.md", "Dear diary.\n")
+        laptop.settle()
+        laptop.pass_days(1)
+        saved_ns = (laptop.folder / "Plan.md").stat().st_mtime_ns + 10**9
+        (family / "Plan.md").write_text(f"{plan}Buy a map.\n")
+        os.utime(family / "Plan.md", ns=(saved_ns, saved_ns))
+
+        (laptop.folder / "Plan.md").unlink()
+        if is_at_start:
+            laptop.begin()
+        laptop.settle()
+
+        assert [*laptop.replica.read_store(read_pending)] == ["Plan"] * is_at_start
