@@ -564,7 +564,7 @@ EXAMPLES: Final = {
     "POST /v1/duplicates": Example(
         document={"first": {"key": "a"}, "second": {"key": "b"}, "keep": "both"},
         refusal=409,
-        broken={"first": (1, None, {}), "keep": (1, None, "neither")},
+        broken={"first": (1, None), "second": (1, None), "keep": (1, None, "neither")},
     ),
     "POST /v1/spaces/move": Example(
         document={"paths": ["/absent/a"], "to": "/absent"},
