@@ -92,6 +92,7 @@ def test_a_member_sees_that_another_has_moved_the_same_note():
 
 
 def test_every_computer_names_a_note_that_has_outlived_its_erasure():
+    """So the person learns of it where they erased it."""
     with household() as house:
         ada, desk = two_computers(house, FILES)
         share(ada)

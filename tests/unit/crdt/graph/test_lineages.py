@@ -38,6 +38,7 @@ def test_each_note_has_one_lineage_in_any_order_of_records(seed):
 
 
 def test_a_node_that_two_devices_made_is_known_by_either_incarnation():
+    """A record has those that its writer knew."""
     start, end = NoteRef(PERSONAL, "tea", ("a",)), NoteRef("club", "tea", ("d",))
     made, merged = (NoteRef("family", "tea", e) for e in (("b",), ("c", "b")))
 
@@ -47,6 +48,7 @@ def test_a_node_that_two_devices_made_is_known_by_either_incarnation():
 
 
 def test_a_tag_joins_the_move_of_another_member():
+    """A note with an unknown tag stays alone."""
     shared, own = NoteRef("family", "tea", ("a",)), NoteRef(PERSONAL, "tea", ("b",))
     theirs, other = NoteRef("club", "tea", ("c",)), NoteRef("club", "pot", ("d",))
     tags = lineage_tags(KEY, shared)
