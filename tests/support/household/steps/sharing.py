@@ -6,7 +6,7 @@ from posixpath import basename
 from tests.support.daemons.daemons import wait_until
 from tests.support.daemons.households import wait_listed
 from tests.support.household import transitions
-from tests.support.household.notes import folder_of, text_of
+from tests.support.household.notes import File, folder_of, text_of
 from tests.support.household.steps.weights import step
 
 
@@ -135,3 +135,22 @@ def remove_editing_member(house, one, dice):
             house.save(each, path, text_of([line.replace("2.0", dose)]))
         each.scan()
     transitions.remove_partner(house, one, house.spaces["box1"])
+
+
+@step(0)
+def settle_duplicate(house, one, dice):
+    """A person keeps one of two files of a note, or both."""
+    house.rest()
+    files, keep = one.files(), dice.choice(("first", "second", "both"))
+    pair = one.items("/v1/duplicates")[0]
+    if keep == "both":
+        path = pair["first"]["path"]
+        house.model.history_of(File(one.person, path, files[path])).copies_kept += 1
+    else:
+        gone = pair["second" if keep == "first" else "first"]["path"]
+        house.model.hear(one.name, files, {e: files[e] for e in files.keys() - {gone}})
+    sides = {e: {"space": pair[e]["space"], "key": pair[e]["key"]} for e in pair}
+    assert one.ask("POST", "/v1/duplicates", sides | {"keep": keep}).status == 204
+    house.is_at_rest = False
+    house.rest()
+    assert not house.other(one).items("/v1/duplicates")
