@@ -126,7 +126,7 @@ class Duplicates:
         await changes.records.read()
         await changes.lineages.update(spaces, graph := changes.records.graph)
         marks, requests = changes.lineages.marks, {e.id for e in self._person.unshared}
-        if (state := (changes.lineages.all, requests)) != self._state:
+        if (state := (changes.lineages.state, requests)) != self._state:
             unshared = (each for each, _ in marks[PERSONAL].unshared.values())
             left = {each.source for each in graph.moves}
             left.update(each.note for each in unshared if each.unshared in requests)

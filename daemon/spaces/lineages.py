@@ -82,12 +82,13 @@ class PersonLineages:
         """By the name of the space."""
         self._by_device: dict[DeviceId, SpaceMarks] = {}
         """This device's id in a space changes with its store."""
-        self._state: object = None
+        self.state: object = None
+        """It changes with the records and marks, also if the lineages stay equal."""
 
     async def update(
         self, spaces: Mapping[str, RunningSpace], graph: MoveGraph
     ) -> None:
-        """Read what has changed. `all` is a new list only if something has."""
+        """Read the new marks, and group the notes anew if there are any."""
         devices = {name: each.identity.device for name, each in spaces.items()}
         marks = {
             name: self._by_device.setdefault(device, SpaceMarks(name))
@@ -96,8 +97,8 @@ class PersonLineages:
         for name, each in marks.items():
             await each.update(spaces[name])
         state = graph, [(each, each.version) for each in marks.values()]
-        if state != self._state:
-            self.marks, self._state = marks, state
+        if state != self.state:
+            self.marks, self.state = marks, state
             self.all = self._grouped(spaces, [*graph.moves, *self.unsharings()])
 
     def unsharings(self) -> Iterator[Move]:

@@ -39,6 +39,7 @@ def edit_while_moved_in(house):
     wait_until(
         lambda: b"3 ml" in desk.api.request("GET", "/v1/nodes/Dose/body").content
     )
+    assert "attention.edited_while_moved" not in codes(ada)
     pause(desk, is_paused=False)
     both = FILES | {"Dose.md": NOTE(3), "family/Dose.md": NOTE(2)}
     wait_until(lambda: files_of(ada) == files_of(desk) == both)
@@ -101,6 +102,7 @@ def test_every_computer_names_a_note_that_has_outlived_its_erasure():
         pause(desk, is_paused=True)
         move(ada, "Dose.md", "family/Dose.md")
         run(desk, "erase", vault(desk) / "Dose.md", "--yes")
+        assert "attention.erased_while_moved" not in codes(ada)
 
         pause(desk, is_paused=False)
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from contextlib import suppress
+from itertools import product
 from pathlib import Path
 from posixpath import basename
 from typing import Final, Protocol, TypeGuard
@@ -172,11 +173,15 @@ class MovedFiles:
         for each, marks in scans:
             with suppress(FolderFaultError):
                 found = self._claim(_by_identity(missing, each, marks)) | found
-        for each, marks in scans:
+        # After a start, another folder may have read the file just before the stop.
+        is_start = self._awake_ms() < self._began_ms + _RECENT_MS
+        searches = (_new_files, _later_namesakes) if is_start else (_new_files,)
+        for search, (each, marks) in product(searches, scans):
             # An editor that replaces a file leaves only its text to know it by.
             if notes := [e for e in missing if e.node not in found and is_note(e.path)]:
                 with suppress(FolderFaultError, StoreError):
-                    found |= self._claim(self._by_text(notes, each, marks))
+                    candidates = {at: marks[at] for at in search(notes, each, marks)}
+                    found |= self._claim(self._by_text(notes, each, candidates))
         unread: dict[NodeKey, bytes] = {}
         for each, marks in scans:
             with suppress(FolderFaultError):
@@ -200,11 +205,7 @@ class MovedFiles:
         folder: Neighbour,
         marks: Mapping[str, FileMark],
     ) -> dict[NodeKey, Destination]:
-        paths, claimed = marks.keys() - folder.settled(), self._claimed.all()
-        if self._awake_ms() < self._began_ms + _RECENT_MS:
-            # The other folder may have read the file just before the daemon stopped.
-            paths |= _later_namesakes(missing, marks)
-        notes = filter(is_note, paths)
+        claimed, notes = self._claimed.all(), filter(is_note, marks)
         new = sorted(
             e for e in notes if _place(folder.source, item_at(e)) not in claimed
         )
@@ -301,8 +302,14 @@ def _by_identity(
     return found
 
 
+def _new_files(
+    _missing: Sequence[BaselineEntry], folder: Neighbour, marks: Mapping[str, FileMark]
+) -> set[str]:
+    return marks.keys() - folder.settled()
+
+
 def _later_namesakes(
-    missing: Sequence[BaselineEntry], marks: Mapping[str, FileMark]
+    missing: Sequence[BaselineEntry], _folder: Neighbour, marks: Mapping[str, FileMark]
 ) -> set[str]:
     """Return the paths of later files that have the name of a missing one."""
     saved_ns = {basename(each.path): each.file.time_ns for each in missing}
