@@ -37,6 +37,8 @@ _BECAME: Final = ".fractality/became"
 """The key of the successor of a renamed or merged node in the trash."""
 _ERASED: Final = ".fractality/erased"
 """Marks the blank node that an erasure leaves in the trash."""
+ERASURE_UNDONE: Final = ".fractality/erasure undone"
+"""Marks a trashed node whose erasure has lost against its concurrent move."""
 _TIME: Final = ".fractality/time"
 """[first digits of the SHA-256 of a file, when it got these bytes]."""
 FORMER: Final = ".fractality/former"
@@ -429,6 +431,11 @@ def is_erased_unaware(node: Node) -> bool:
     return _ERASED in node.metadata and node.metadata.get(MOVED) is not True
 
 
+def was_erased_unaware(node: Node) -> bool:
+    """Whether a node `is_erased_unaware`, or was until a concurrent move undid that."""
+    return is_erased_unaware(node) or node.metadata.get(ERASURE_UNDONE) is True
+
+
 def as_returned(before: Metadata) -> Metadata:
     """Return the metadata that make a moved node a note of its own again."""
     return as_separate(before) if before.get(MOVED) else {}
@@ -436,7 +443,7 @@ def as_returned(before: Metadata) -> Metadata:
 
 def as_separate(before: Metadata) -> Metadata:
     """Return the metadata that take a node out of the records of its moves."""
-    cleared = dict.fromkeys(before.keys() & {MOVED, FORWARDED}, "")
+    cleared = dict.fromkeys(before.keys() & {MOVED, FORWARDED, ERASURE_UNDONE}, "")
     return {**cleared, _RETURNS: _returns(before) + 1}
 
 

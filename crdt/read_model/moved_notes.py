@@ -7,7 +7,14 @@ import apsw
 
 from crdt.graph.ancestry import ANCESTRY
 from crdt.graph.moves import MOVES, Move, records_in
-from crdt.graph.origin import FORMER, FORWARDED, MOVED, NOT_ERASED, moved_to
+from crdt.graph.origin import (
+    ERASURE_UNDONE,
+    FORMER,
+    FORWARDED,
+    MOVED,
+    NOT_ERASED,
+    moved_to,
+)
 from crdt.graph.records import Node
 from crdt.ids import KEY_END, NodeKey
 from crdt.index.graph_index import TRASHED, VISIBLE
@@ -89,7 +96,8 @@ def with_lineage_marks(connection: apsw.Connection, after: int | None) -> list[N
     It reads the feed of changes `after` a sequence; None means all nodes.
     """
     is_marked = f"({_HAS_MARK} OR instr(metadata, '\"{ANCESTRY}\":['))"
-    where = f"(NOT ({NOT_ERASED}) OR (+state = {VISIBLE} AND {is_marked}))"
+    was_erased = f"NOT ({NOT_ERASED}) OR instr(metadata, '\"{ERASURE_UNDONE}\":true')"
+    where = f"({was_erased} OR (+state = {VISIBLE} AND {is_marked}))"
     return _in_feed(connection, where, after)
 
 

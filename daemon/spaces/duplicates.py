@@ -14,7 +14,7 @@ from crdt.graph.ancestry import ANCESTRY
 from crdt.graph.commands import PutUnlisted
 from crdt.graph.lineages import Lineage
 from crdt.graph.moves import PERSONAL, Move, NoteRef
-from crdt.graph.origin import as_separate, has_left, is_erased_unaware, origin_of
+from crdt.graph.origin import as_separate, has_left, origin_of, was_erased_unaware
 from crdt.graph.records import Node
 from crdt.read_model.graph_view import any_node, visible_node
 from crdt.read_model.past.node_past import MONTH_MS
@@ -117,7 +117,7 @@ class Duplicates:
             space = spaces.get(move.source.space)
             read = partial(any_node, key=move.source.key)
             node = await space.owner.run(read) if space else None
-            if node and is_erased_unaware(node):
+            if node and was_erased_unaware(node):
                 found += await self._placed(graph.successors(move.target), spaces)
         return found
 

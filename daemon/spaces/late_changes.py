@@ -21,9 +21,10 @@ from posixpath import basename
 import msgspec
 from msgspec.structs import replace
 
-from crdt.graph.commands import DeleteNode, RestoreNode
+from crdt.graph.commands import DeleteNode, PutUnlisted, RestoreNode
 from crdt.graph.moves import PERSONAL, Move, NoteRef
 from crdt.graph.origin import (
+    ERASURE_UNDONE,
     device_tag,
     has_left,
     has_outlived_erasure,
@@ -324,8 +325,9 @@ def _end_departure(replica: Replica, key: NodeKey, now_ms: int) -> None:
     """Stop forwarding for a note. Trash it if only its move outlived an erasure."""
     node = any_node(replica, key)
     is_blank = node and has_outlived_erasure(node) and not body_text(replica, key)
+    marking = PutUnlisted(key=key, metadata={ERASURE_UNDONE: True})
     replica.apply(
-        [DeleteNode(key)] if is_blank else [],
+        [marking, DeleteNode(key)] if is_blank else [],
         now_ms,
         UNDO_REQUEST,
         lambda store, _: end_departure(

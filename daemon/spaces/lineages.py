@@ -15,7 +15,7 @@ from crdt.graph.lineages import (
     lineages,
 )
 from crdt.graph.moves import PERSONAL, Move, MoveGraph, NoteRef, recording
-from crdt.graph.origin import has_left, is_erased_unaware
+from crdt.graph.origin import has_left, was_erased_unaware
 from crdt.ids import DeviceId, NodeKey
 from crdt.read_model.moved_notes import count_records, read_records, with_lineage_marks
 from crdt.read_model.past.node_past import UNDO_REQUEST
@@ -57,7 +57,7 @@ class SpaceMarks:
         notes = {NoteRef.of(self._space, each): each for each in nodes}
         visible = {e: node for e, node in notes.items() if node.deleted_ms is None}
         revived = {e for e, node in visible.items() if has_left(node)} - self.revived
-        erased = {each.key for each in nodes if is_erased_unaware(each)} - self.erased
+        erased = {each.key for each in nodes if was_erased_unaware(each)} - self.erased
         unshared = {
             note: (ancestry, node.updated_ms)
             for note, node in visible.items()
