@@ -33,7 +33,7 @@ class Ancestry(msgspec.Struct, frozen=True, array_like=True):
     former: list[str] = []
     """The `item_tag` of the paths that it had before, the last one first."""
     incarnations: list[str] = []
-    """Those of the shared node; empty if they were not recorded."""
+    """The incarnations of the shared node; empty if they were not recorded."""
 
     @property
     def note(self) -> NoteRef:

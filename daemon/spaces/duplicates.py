@@ -162,7 +162,7 @@ class Duplicates:
     async def _placed(
         self, notes: Iterable[NoteRef], spaces: Mapping[str, RunningSpace]
     ) -> list[PlacedNote]:
-        """Return the visible ones of some notes, except those of unshared folders."""
+        """Return the visible nodes of `notes` that are in no unshared folder."""
         unshared = {(each.space, each.source) for each in self._person.unshared}
         tops = {(e.space, e.source): f"{e.path}/" for e in self._person.folders}
         found: dict[tuple[str, str], PlacedNote] = {}

@@ -27,8 +27,9 @@ _MOST_TAGS: Final = 16
 
 
 class SpaceMarks:
-    """What the nodes of one space say of lineages. Entries stay when their nodes
-    change, so that the feed of changes is read only once.
+    """The revived, erased and unshared nodes of one space, and its lineage records.
+
+    Entries stay when their nodes change, so that the feed of changes is read only once.
     """
 
     def __init__(self, space: str) -> None:
