@@ -9,13 +9,13 @@ Specification: docs/protocol/circle-card.md. Rules of this file:
 
 import hashlib
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import Annotated, Final, Literal
 
 import msgspec
 
 from crdt.circle_records.items import Item, ItemKind, ItemName
-from crdt.decoding import Bytes32, read_record
+from crdt.decoding import Bytes16, Bytes32, read_record
 from crdt.errors import InvalidError, MalformedError
 from crdt.ids import AuthorKey, CircleId, DeviceId, has_control_characters
 from crdt.keys.crypto import SIGNATURE_BYTES, Domain, device_id, verify_signature
@@ -27,9 +27,12 @@ MAX_ADDRESS_BYTES: Final = 255
 MAX_ADDRESSES: Final = 8
 MAX_CARD_DEVICES: Final = 16
 """Maximum number of cards per member. The newest are kept."""
-MAX_CARD_BYTES: Final = 2_332
+MAX_SPONSORS: Final = 65
+"""A paired device can add 64 in all, so no chain of pairings is longer."""
+MAX_CARD_BYTES: Final = 3_505
 """Size of the largest possible card, with its signatures."""
 _SIGNATURES_BYTES: Final = 2 * SIGNATURE_BYTES
+_ARRAY_OF_8: Final = b"\x98"
 
 type _Address = Annotated[str, msgspec.Meta(min_length=1, max_length=MAX_ADDRESS_BYTES)]
 
@@ -44,6 +47,14 @@ class _Record(msgspec.Struct, frozen=True, array_like=True, forbid_unknown_field
     addresses: Annotated[tuple[_Address, ...], msgspec.Meta(max_length=MAX_ADDRESSES)]
 
 
+class _PairedRecord(_Record, frozen=True):
+    """The record of a device that another one has paired."""
+
+    sponsors: Annotated[
+        tuple[Bytes16, ...], msgspec.Meta(min_length=1, max_length=MAX_SPONSORS)
+    ]
+
+
 class Card(msgspec.Struct, frozen=True):
     """A decoded card. Only `verify_card` tells whether its signatures are valid."""
 
@@ -56,6 +67,10 @@ class Card(msgspec.Struct, frozen=True):
     sequence: int
     """The card's creation time in Unix milliseconds. A device's latest card wins."""
     addresses: tuple[str, ...]
+    sponsors: tuple[DeviceId, ...]
+    """The ids in this circle of the device that paired this one, of the device that
+    paired that, and so on.
+    """
     content: bytes
     """The record with both signatures, as it is stored and sent."""
 
@@ -76,6 +91,8 @@ def make_card(
     device: Identity,
     sequence: int,
     addresses: Iterable[str],
+    *,
+    sponsors: Sequence[DeviceId] = (),
 ) -> Card:
     """Return a signed card. `author` and `device` are identities in this circle.
 
@@ -102,6 +119,9 @@ def make_card(
             limit=MAX_ADDRESS_BYTES,
         )
         raise InvalidError("addresses", detail)
+    if sponsors:
+        nearest = tuple(sponsors[:MAX_SPONSORS])
+        record = _PairedRecord(**msgspec.structs.asdict(record), sponsors=nearest)
     encoded = msgspec.msgpack.encode(record)
     return decode_card(
         encoded
@@ -114,7 +134,7 @@ def decode_card(content: bytes) -> Card:
     """Decode a card without checking its signatures, or raise `MalformedError`."""
     encoded = content[:-_SIGNATURES_BYTES]
     record = read_record(
-        _DECODER,
+        _PAIRED_DECODER if encoded.startswith(_ARRAY_OF_8) else _DECODER,
         encoded,
         "A card of a device",
         version=VERSION,
@@ -123,6 +143,7 @@ def decode_card(content: bytes) -> Card:
     if not all(map(_is_address, record.addresses)):
         detail = "A card of a device has an invalid address; it was dropped."
         raise MalformedError(detail)
+    sponsors = record.sponsors if isinstance(record, _PairedRecord) else ()
     return Card(
         id=hashlib.sha256(encoded).digest(),
         circle=CircleId(record.circle),
@@ -131,6 +152,7 @@ def decode_card(content: bytes) -> Card:
         hpke_key=record.hpke_key,
         sequence=record.sequence,
         addresses=record.addresses,
+        sponsors=tuple(map(DeviceId, sponsors)),
         content=content,
     )
 
@@ -176,3 +198,6 @@ def _is_address(text: str) -> bool:
 
 
 _DECODER: Final = msgspec.msgpack.Decoder(_Record)
+_PAIRED_DECODER: Final[msgspec.msgpack.Decoder[_Record]] = msgspec.msgpack.Decoder(
+    _PairedRecord
+)

@@ -97,6 +97,8 @@ class AcceptedEnvelope(msgspec.Struct, frozen=True):
     member: Member
     head: ChainHead
     encoded: bytes
+    epoch: bytes
+    """The id of the key that sealed it."""
     past: Sequence[KnownHead]
     changes: Sequence[ParsedChange]
     applying_us: int
@@ -333,6 +335,7 @@ class EnvelopeValidator(msgspec.Struct, eq=False):
             member=member,
             head=head,
             encoded=envelope.encoded,
+            epoch=epoch.id,
             past=payload.past,
             changes=changes,
             applying_us=sum(map(applying_us, payload.changes)),

@@ -9,6 +9,7 @@ import re
 from typing import Final
 
 from crdt.graph.conflict_copies import copy_mark_in, original_name
+from crdt.graph.records import Node
 from crdt.ids import NodeKey
 
 _DIGITS: Final = 20
@@ -28,3 +29,12 @@ def opaque_key(key: str) -> NodeKey:
 def is_opaque(key: str) -> bool:
     """Whether `opaque_key` has made a key."""
     return _OPAQUE.match(key) is not None
+
+
+def spelled_key(node: Node) -> NodeKey:
+    """Return the key that a node would have in a personal space, if its label tells.
+
+    A placeholder's label in a shared space is that key, which is the link's target.
+    """
+    is_hidden = is_opaque(node.key) and opaque_key(node.label) == node.key
+    return NodeKey(node.label) if is_hidden else node.key

@@ -39,6 +39,7 @@ from crdt.roster.member_names import member_names
 from crdt.roster.membership import Membership
 from crdt.roster.roster import Roster
 from crdt.store.editors import TakenClientError
+from crdt.store.newcomers import WithheldEnvelopes, read_withheld, write_withheld
 from crdt.vectors import EMPTY_CHAIN, MAX_SEQUENCE, ChainHead, VersionVector
 
 type Place = tuple[DeviceId, int]
@@ -75,6 +76,7 @@ class Inbox:
         self._is_shared = is_shared
         self._membership: Membership | None = None
         self.mass_deletions = MassDeletions(connection, self._is_own)
+        self.withheld = read_withheld(connection)
         self.joined = list[JoinedText]()
         """Texts in which a merge ran words or lines together."""
         self.backlog: VersionVector = {}
@@ -225,6 +227,21 @@ class Inbox:
                 if sequence == MAX_SEQUENCE and self._chains.suspect(device):
                     self._writer.report()
 
+    def _withheld_with(self, accepted: Sequence[AcceptedEnvelope]) -> WithheldEnvelopes:
+        """Return the withheld envelopes, with the `accepted` ones of closed epochs."""
+        if self._membership is None:
+            return self.withheld
+        roster = self._membership.roster
+        late = {
+            each.member.device: each.head.sequence
+            for each in accepted
+            if each.epoch in roster.closed and each.epoch != roster.present_epoch
+        }
+        if not late:
+            return self.withheld
+        vector = self.withheld.vector | late
+        return WithheldEnvelopes(vector, vector, roster.present_epoch)
+
     def _write(
         self, accepted: Sequence[AcceptedEnvelope], forks: Sequence[Fork], now_ms: int
     ) -> None:
@@ -239,6 +256,7 @@ class Inbox:
         devices = [each.member.device for each in accepted]
         devices += [fork.device for fork in forks]
         deletions: list[tuple[DeviceId, Sequence[Deletion]]] = []
+        withheld = self._withheld_with(accepted)
         try:
             with self._writer.batch(self._chains.number(devices[0]), now_ms) as batch:
                 for each in accepted:
@@ -251,6 +269,8 @@ class Inbox:
                         deletions.append((each.member.device, deleted))
                         self._check_deletions(each, batch, deletions)
                 self._chains.write(accepted, forks, now_ms)
+                if withheld is not self.withheld:
+                    write_withheld(batch.connection, withheld)
                 to_restore = self._write_wanted(deletions, now_ms)
         except _UnmergeableError as error:
             if error.cause is EnvelopeFault.UNFOUNDED:
@@ -259,6 +279,7 @@ class Inbox:
                 self._chains.committed({})
                 self._writer.report()
             raise
+        self.withheld = withheld
         self.joined += batch.joined
         self._note_deletions(accepted, deletions, to_restore)
         heads = {each.member.device: each.head for each in accepted}

@@ -12,6 +12,8 @@ from concurrent.futures import Future
 from pathlib import Path
 from typing import Final
 
+import msgspec
+
 from crdt.envelope_log.acknowledgements import Acknowledgements
 from crdt.envelope_log.chains import ChainStore
 from crdt.envelopes.checkpoint_validation import IncomingCheckpoint
@@ -43,13 +45,13 @@ from crdt.replica.maintenance import Maintenance
 from crdt.replica.pruning import Pruning
 from crdt.replica.read_only import write_refusal
 from crdt.replica.results import Committed, ReplicaState
-from crdt.roster.member_names import member_names
+from crdt.roster.member_names import closes_past
 from crdt.roster.membership import Membership, OwnStatement, RosterChange
 from crdt.roster.roster import Role, Roster
 from crdt.store.database import Connection, Database
 from crdt.store.devices import OWN_DEVICE, write_former
 from crdt.store.journal import Totals
-from crdt.store.newcomers import WithheldEnvelopes, read_withheld, write_withheld
+from crdt.store.newcomers import WithheldEnvelopes, write_withheld
 from crdt.store.settings import ALL_CARRIED, read_carried
 from crdt.store.sqlite_errors import store_errors
 from crdt.store.statements import read_statements, write_keys, write_statements
@@ -85,8 +87,6 @@ class Replica:
             self._membership = Membership.stored(
                 identity, keys, read_statements(self._connection)
             )
-            self.withheld = read_withheld(self._connection)
-            """Envelopes not passed on, as they predate a new member; thread-safe."""
             self._chains = ChainStore(self._connection, identity.device)
             self._acknowledgements = Acknowledgements(self._connection, self._chains)
         self._writer = GraphWriter(
@@ -154,6 +154,11 @@ class Replica:
     @property
     def keys(self) -> SpaceKeys:
         return self._membership.keys
+
+    @property
+    def withheld(self) -> WithheldEnvelopes:
+        """Envelopes not passed on, as they predate a new member; thread-safe."""
+        return self._inbox.withheld
 
     @property
     def statements(self) -> Sequence[bytes]:
@@ -596,21 +601,15 @@ class Replica:
 
     def _withheld_after(self, membership: Membership) -> WithheldEnvelopes:
         """Return the envelopes to withhold: all so far, if a new person has joined."""
-        before, own = self._membership, self.identity.device
-        added = membership.readers - before.readers - {own}
-        if not self.is_shared or not added:
-            return self.withheld
-        names = member_names(membership.roster, membership.keys)
-        known = {names.get(each) for each in (own, *before.readers)} - {None}
-        newcomers = [each for each in added if names.get(each) not in known]
-        if not newcomers:
+        before = self._membership
+        if not self.is_shared or not closes_past(before, membership):
             return self.withheld
         self._writer.seal()
-        vector, members = dict(self.vector), membership.roster.members
-        is_inviter = any(members[each].inviter == own for each in newcomers)
-        return WithheldEnvelopes(
-            vector, vector if is_inviter else self.withheld.invited
-        )
+        vector, roster = dict(self.vector), membership.roster
+        new = (e for e in roster.statements if e.hash not in before.roster.hashes)
+        if any(each.author == self.identity.device for each in new):
+            return WithheldEnvelopes(vector, vector, roster.present_epoch)
+        return msgspec.structs.replace(self.withheld, vector=vector)
 
     def _enter(self, membership: Membership, now_ms: int | None) -> None:
         """Store a new membership and use it from now on."""
@@ -642,7 +641,7 @@ class Replica:
                 # They have no authorship records, so others get a checkpoint.
                 self._chains.delete_envelopes()
         self._chains.committed({})
-        self._membership, self.withheld = membership, withheld
+        self._membership, self._inbox.withheld = membership, withheld
         self._note_role()
         self._writer.use_keys(membership.keys)
         self._inbox.drop_removed(membership.roster)

@@ -173,16 +173,26 @@ def rotate[HeldKeys: (SpaceKeys, CircleKeys)](
     return make_statement(roster, identity, body), _with_epoch(keys, new)
 
 
+def reset_keys(
+    roster: Roster, identity: Identity, keys: SpaceKeys, new_epoch_secret: bytes
+) -> tuple[bytes, SpaceKeys]:
+    """Like `rotate`, but the new epoch's key opens no earlier one."""
+    new = epoch_key(new_epoch_secret)
+    epoch = _epoch(roster, keys, new, roster.members_known_to(_parents(roster)))
+    body = Rotate(msgspec.structs.replace(epoch, previous=()))
+    return make_statement(roster, identity, body), _with_epoch(keys, new)
+
+
 def grant[HeldKeys: (SpaceKeys, CircleKeys)](
     roster: Roster, identity: Identity, keys: HeldKeys, device: DeviceId
 ) -> bytes:
-    """Return the statement that gives a device all epoch keys of this device."""
+    """Return the statement that gives a device the keys of all open epochs."""
     member = roster.member(device)
     if member is None:
         raise ConflictError(
             Message("device.not_in_space", "There is no such device in this space.")
         )
-    handed = outermost_keys(keys.epochs, roster.epochs)[:MAX_KEYS]
+    handed = outermost_keys(roster.open_epochs(keys), roster.epochs)[:MAX_KEYS]
     if not handed:
         raise ConflictError(
             Message(
@@ -257,7 +267,7 @@ def make_statement(roster: Roster, identity: Identity, body: StatementBody) -> b
 def _epoch[HeldKeys: (SpaceKeys, CircleKeys)](
     roster: Roster, keys: HeldKeys, new: EpochKey, members: Members
 ) -> Epoch:
-    """Return a new epoch: its key for all readers, and the keys of earlier epochs.
+    """Return a new epoch: its key for all readers, and the keys of open epochs.
 
     If there are too many readers, the senior ones get the key. Others are granted it.
     """
@@ -269,7 +279,7 @@ def _epoch[HeldKeys: (SpaceKeys, CircleKeys)](
     )
     previous = tuple(
         (old.id, wrap_epoch_key(new, old))
-        for old in outermost_keys(keys.epochs, roster.epochs)[:MAX_KEYS]
+        for old in outermost_keys(roster.open_epochs(keys), roster.epochs)[:MAX_KEYS]
     )
     return Epoch(new.id, sealed, previous, _recovery(roster, keys, new))
 

@@ -72,6 +72,8 @@ class CircleIdentity(Confidential, frozen=True):
     """The keys of this device, for links and cards."""
     reference_secret: bytes
     """The secret that turns node keys into the opaque ids of their posts."""
+    generation: int = 0
+    """The generation of the device's signing key; see `device_seed`."""
 
     @property
     def author_key(self) -> AuthorKey:
@@ -107,6 +109,7 @@ def circle_identity(
         author=author,
         device=circle_device_identity(identity, circle, author, generation),
         reference_secret=derive(author.person_secret, "circle reference"),
+        generation=generation,
     )
 
 

@@ -6,7 +6,7 @@ would refuse the statement; nothing has changed then. To grant or rotate keys an
 rename members, use the functions of `crdt/roster/authoring.py`.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from typing import NamedTuple
 
 import msgspec
@@ -30,14 +30,12 @@ from crdt.roster.statement import (
     statement_hash,
 )
 from crdt.roster.statement_kinds import (
-    MAX_REMOVED_DEVICES,
     Epoch,
     FoundCircle,
     FoundGuestCircle,
     FoundMappedCircle,
     FoundOpenCircle,
     Leave,
-    RemoveDevices,
     Role,
     Vouch,
 )
@@ -64,9 +62,7 @@ __all__ = [
     "present_founders",
     "present_members",
     "reading_relay",
-    "remove_devices",
     "remove_person",
-    "removed_devices",
     "rename",
     "rotate",
     "vouch",
@@ -199,26 +195,6 @@ def vouch(roster: Roster, author: Identity, person: AuthorKey) -> bytes:
 def leave(roster: Roster, author: Identity) -> bytes:
     """Return the statement by which a person leaves for good."""
     return make_statement(roster, author, Leave())
-
-
-def remove_devices(
-    roster: Roster, author: Identity, devices: Iterable[DeviceId]
-) -> bytes:
-    """Return the statement that removes own devices, up to `MAX_REMOVED_DEVICES`."""
-    body = RemoveDevices(tuple(sorted(devices)[:MAX_REMOVED_DEVICES]))
-    return make_statement(roster, author, body)
-
-
-def removed_devices(roster: Roster) -> dict[tuple[AuthorKey, DeviceId], bytes]:
-    """Return the hash of the first statement that removes a device, by its person's
-    pseudonym and its id.
-    """
-    return {
-        (AuthorKey(each.author_key), DeviceId(device)): each.hash
-        for each in reversed(roster.statements)
-        if isinstance(each.body, RemoveDevices) and each.hash not in roster.void
-        for device in each.body.devices
-    }
 
 
 def founding_of(roster: Roster) -> Statement:

@@ -20,7 +20,7 @@ from crdt.keys.space_keys import EpochKey, SpaceKeys, epoch_key, space_keys
 from crdt.roster.causal_history import CausalHistory, epoch_begun_by
 from crdt.roster.circle_keys import CircleKeys
 from crdt.roster.conflicts import NOTHING, bits
-from crdt.roster.statement_kinds import Add, Epoch, Grant
+from crdt.roster.statement_kinds import Add, Epoch, Grant, Rotate
 
 _WRAP_LABEL: Final = "previous epoch key"
 
@@ -118,6 +118,32 @@ def present_epoch(
         default=b"",
     )
     return present, holders.get(present, KeyHolders(readers, readers))
+
+
+def key_resets(history: CausalHistory) -> dict[bytes, int]:
+    """Return the statement's place by the id of each epoch that resets a space's keys.
+
+    Such an epoch wraps no earlier key. An admin begins one before adding a member.
+    """
+    return {
+        each.body.epoch.id: history.place[each.hash]
+        for each in history.pick(history.in_effect(history.everything))
+        if isinstance(each.body, Rotate) and not each.body.epoch.previous
+        if not history.is_of_circle
+    }
+
+
+def closed_epochs(history: CausalHistory, resets: Iterable[int]) -> frozenset[bytes]:
+    """Return the ids of the epochs that do not follow all `resets`, given by place.
+
+    Their keys may open what a member wrote before the newest one was invited.
+    """
+    needed = sum(1 << place for place in resets)
+    return frozenset(
+        key_id
+        for key_id, places in history.epoch_starts.items()
+        if any(needed & ~(history.past[at] | 1 << at) for at in bits(places))
+    )
 
 
 def seal_epoch_key(space: SpaceId, epoch: EpochKey, hpke_key: bytes) -> bytes:

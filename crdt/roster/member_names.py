@@ -13,6 +13,7 @@ from crdt.keys.crypto import device_id
 from crdt.keys.device_names import SealedName, open_name
 from crdt.keys.identity import check_name
 from crdt.keys.space_keys import SpaceKeys
+from crdt.roster.membership import Membership
 from crdt.roster.roster import Roster
 from crdt.roster.statement_kinds import Add, Enrol, Role
 from fractality_client.messages import Message
@@ -37,6 +38,26 @@ def member_names(roster: Roster, keys: SpaceKeys) -> dict[DeviceId, str]:
         if device not in found:
             found[device] = member_of(open_name(keys, device, name))
     return found
+
+
+def present_names(roster: Roster, keys: SpaceKeys) -> set[str]:
+    """Return the members that have a device in the space."""
+    names = member_names(roster, keys)
+    return {names[device] for device in roster.ranked if device in names}
+
+
+def closes_past(before: Membership, after: Membership) -> bool:
+    """Whether a change of a shared space's roster brings a member who must not get the
+    envelopes so far, or ends an epoch whose key such a member lacks.
+    """
+    old, new = before.roster, after.roster
+    has_left_closed = old.present_epoch in new.closed - {new.present_epoch}
+    if has_left_closed or old.closed != new.closed:
+        return True
+    if after.readers <= before.readers:
+        return False
+    own = member_names(new, after.keys).get(after.identity.device)
+    return bool(present_names(new, after.keys) - present_names(old, after.keys) - {own})
 
 
 def member_of(name: str) -> str:

@@ -12,12 +12,14 @@ from typing import Final, Self
 
 from crdt.ids import DeviceId, SpaceId
 from crdt.keys.identity import Identity
-from crdt.keys.space_keys import SpaceKeys
+from crdt.keys.space_keys import EpochKey, SpaceKeys
 from crdt.roster.causal_history import CausalHistory, in_causal_order
 from crdt.roster.circle_keys import CircleKeys
 from crdt.roster.epochs import (
     EpochRecord,
+    closed_epochs,
     epoch_records,
+    key_resets,
     present_epoch,
     unlock_keys,
 )
@@ -81,8 +83,14 @@ class Roster:
     """All epochs by the id of their key, oldest first."""
     present_epoch: bytes
     """Id of the epoch for new envelopes; empty for an empty roster."""
+    resets: tuple[bytes, ...]
+    """Ids of the epochs that wrap no earlier key, oldest first."""
+    closed: frozenset[bytes]
+    """Ids of the epochs from before the newest member. Nobody passes their keys on."""
     needs_rotation: bool
-    """Whether somebody who may not read may have the key of the present epoch."""
+    """Whether the present epoch is closed, or somebody who may not read may have its
+    key.
+    """
     ungranted: frozenset[DeviceId]
     """Members that may read, but were not given the key of the present epoch."""
     _history: CausalHistory = field(repr=False, compare=False)
@@ -137,6 +145,8 @@ class Roster:
         allowed = readers(members)
         epochs = epoch_records(history)
         present, holders = present_epoch(history, epochs, allowed)
+        resets = key_resets(history)
+        closed = closed_epochs(history, resets.values())
         named = {parent for each in history.statements for parent in each.parents}
         hashes = sorted(history.place)
         return cls(
@@ -155,7 +165,9 @@ class Roster:
             refused=MappingProxyType(refused),
             epochs=MappingProxyType(epochs),
             present_epoch=present,
-            needs_rotation=not holders.possible <= allowed,
+            resets=tuple(resets),
+            closed=closed,
+            needs_rotation=present in closed or not holders.possible <= allowed,
             ungranted=frozenset(allowed - holders.certain),
             _history=history,
         )
@@ -259,6 +271,10 @@ class Roster:
         `parents` are hashes of accepted statements. Their causal past counts too.
         """
         return self._history.members(self._history.known_to(parents))
+
+    def open_epochs(self, keys: SpaceKeys | CircleKeys) -> tuple[EpochKey, ...]:
+        """Return the epoch keys that this device may give to another one."""
+        return tuple(each for each in keys.epochs if each.id not in self.closed)
 
     def unlock_epochs[HeldKeys: (SpaceKeys, CircleKeys)](
         self, identity: Identity, keys: HeldKeys, before: Self | None = None

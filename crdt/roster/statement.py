@@ -213,8 +213,8 @@ def _is_in_order(wire: _Wire) -> bool:
             lists += [[key for key, _ in epoch.previous]]
         case Grant(keys=keys):
             lists += [[key for key, _ in keys]]
-        case RemoveDevices(devices=devices):
-            lists += [list(devices)]
+        case RemoveDevices(devices=devices, kept=kept):
+            lists += [list(devices), list(kept)]
         case _:
             pass
     return all(each == sorted(set(each)) for each in lists)

@@ -250,6 +250,8 @@ class RemoveDevices(
         tuple[Bytes16, ...], msgspec.Meta(min_length=1, max_length=MAX_REMOVED_DEVICES)
     ]
     """Their ids in this circle, sorted."""
+    kept: Annotated[tuple[Bytes16, ...], msgspec.Meta(max_length=MAX_REMOVED_DEVICES)]
+    """The ids of the devices that stay, sorted. Others that those paired go too."""
 
 
 type StatementBody = (

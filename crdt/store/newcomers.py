@@ -2,7 +2,8 @@
 
 Envelopes hold every edit, also of what was removed since; a checkpoint holds only the
 present state. Rule: once a device knows of a new member, it gives the envelopes that it
-had until then to nobody, because whoever gets them would pass them on.
+had until then to nobody, nor those of earlier epochs that arrive later. The member
+lacks their keys, and needs a checkpoint in their place.
 """
 
 from typing import Final
@@ -21,9 +22,9 @@ class WithheldEnvelopes(msgspec.Struct, frozen=True):
 
     vector: dict[DeviceId, int] = {}
     invited: dict[DeviceId, int] = {}
-    """The version vector when this device last added a member; it has to clear these
-    envelopes from the relays.
-    """
+    """The envelopes that this device has to clear from the relays."""
+    epoch: bytes = b""
+    """The id of the present epoch when `invited` was set."""
 
 
 def read_withheld(connection: apsw.Connection) -> WithheldEnvelopes:

@@ -363,20 +363,23 @@ class RelayProgress(msgspec.Struct, frozen=True):
     checkpoints: dict[DeviceId, int] = {}
     """Complete checkpoints sent to each relay since the last erasure or new member."""
     invited: dict[DeviceId, int] = {}
-    """The envelopes from before the last member that this device added."""
+    """The envelopes from before the newest member that this device has to replace."""
+    epoch: bytes = b""
+    """The id of the epoch that the relays' checkpoints must have reached for that."""
 
 
 def read_relay_progress(connection: apsw.Connection) -> RelayProgress:
     """Return the progress of removing the last erased content from the relays."""
-    erased, invited = read_erased(connection), read_withheld(connection).invited
+    withheld = read_withheld(connection)
+    due = RelayProgress(read_erased(connection), {}, withheld.invited, withheld.epoch)
     value = connection.execute(
         "SELECT value FROM setting WHERE name = ?", (_SCRUBBED_RELAYS,)
     ).get
     if value is not None:
         stored = msgspec.msgpack.decode(value, type=RelayProgress)
-        if stored.erased == erased and stored.invited == invited:
+        if msgspec.structs.replace(stored, checkpoints={}) == due:
             return stored
-    return RelayProgress(erased, invited=invited)
+    return due
 
 
 def write_relay_progress(connection: apsw.Connection, progress: RelayProgress) -> None:

@@ -77,15 +77,21 @@ class FilesByFolder:
         epochs: Callable[[], tuple[EpochKey, Callable[[bytes], EpochKey | None]]],
         wall_ms: Callable[[], int],
         owed: Callable[[], OwedFiles] = OwedFiles,
+        *,
+        resets: Callable[[], Sequence[bytes]] = tuple,
     ) -> None:
-        """`epochs` returns the current epoch key, and a lookup of epoch keys by id."""
+        """`epochs` returns the current epoch key, and a lookup of epoch keys by id.
+
+        `resets` returns the ids of the epochs that reset the keys, oldest first.
+        """
         self._folder = folder
         self._keys = folder.keys
         self._files = files
         self._epochs = epochs
         self._wall_ms = wall_ms
         self._owed = owed
-        self._nonces: dict[tuple[FileHash, int], list[bytes]] = {}
+        self._resets = resets
+        self._nonces: dict[tuple[FileHash, int, bytes], list[bytes]] = {}
         """The name prefixes of each file's parts, which are costly to derive."""
         self._whole: set[FileHash] = set()
         """The owed attachments that were whole in the folder after the last step."""
@@ -101,6 +107,13 @@ class FilesByFolder:
         """Count the owed attachments that are not in the folder."""
         owed = self._owed()
         return len({*owed.to_write, *owed.on_their_way} - self._whole)
+
+    def stored(self, sizes: Mapping[FileHash, int]) -> set[FileHash]:
+        """Return the attachments among `sizes` that are whole in the folder."""
+        names = by_nonce(self._folder.names)
+        if not names:
+            return set()
+        return {e for e, size in sizes.items() if self._whole_copy(names, e, size)}
 
     async def step(self) -> None:
         """Read the files that this device lacks, then write the files that it owes."""
@@ -137,19 +150,38 @@ class FilesByFolder:
         plan = plan_files(
             FileNeeds(self._files.unreachable(), asked, self._owed().to_write),
             self._files.given_size,
-            lambda file: bool(names) and all(self._parts(names, file.hash, file.size)),
+            lambda file: bool(names and self._whole_copy(names, file.hash, file.size)),
         )
         return msgspec.structs.replace(plan, leave=within_room(plan.leave))
 
     def _parts(
-        self, names: Mapping[bytes, bytes], file: FileHash, size: int
+        self,
+        names: Mapping[bytes, bytes],
+        file: FileHash,
+        size: int,
+        reset: bytes | None = None,
     ) -> list[bytes | None]:
         """Return the name of each part of a file in the folder; None if missing."""
-        if (nonces := self._nonces.get((file, size))) is None:
-            nonces = self._nonces[file, size] = [
-                part_nonce(self._keys, file, at) for at in range(part_count(size))
+        reset = self._last_reset() if reset is None else reset
+        if (nonces := self._nonces.get((file, size, reset))) is None:
+            nonces = self._nonces[file, size, reset] = [
+                part_nonce(self._keys, file, at, reset)
+                for at in range(part_count(size))
             ]
         return [*map(names.get, nonces)]
+
+    def _last_reset(self) -> bytes:
+        return next(reversed(self._resets()), b"")
+
+    def _whole_copy(
+        self, names: Mapping[bytes, bytes], file: FileHash, size: int
+    ) -> list[bytes]:
+        """Return the names of a file's newest whole copy, or none if there is none."""
+        for reset in (*reversed(self._resets()), b""):
+            parts = self._parts(names, file, size, reset)
+            if all(parts):
+                return [*filter(None, parts)]
+        return []
 
     async def _read_lists(self) -> None:
         there = self._folder.manifests
@@ -169,7 +201,7 @@ class FilesByFolder:
         """
         now_ms, names = self._wall_ms(), by_nonce(self._folder.names)
         for file in files:
-            whole = [*filter(None, self._parts(names, file.hash, file.size))]
+            whole = self._whole_copy(names, file.hash, file.size)
             has_failed = now_ms - self._tried.get(file.hash, 0) < _RETRY_MS
             if has_failed and arrived.isdisjoint(whole):
                 continue
@@ -225,9 +257,9 @@ class FilesByFolder:
         self, file: FileHash, index: int, start: int, end: int
     ) -> None:
         content = await self._files.held_part(file, start, end)
+        nonce = part_nonce(self._keys, file, index, self._last_reset())
         epoch, _ = self._epochs()
         records = seal_part(epoch, file, index, content)
-        nonce = part_nonce(self._keys, file, index)
         await self._folder.write(FileKind.PART, records, nonce)
 
     async def _tidy(self, plan: FilePlan) -> None:

@@ -7,11 +7,12 @@ from typing import TYPE_CHECKING
 
 import msgspec
 
+from crdt.roster.circle_devices import PersonalDevices
 from daemon.circles.consensus.vector_checks import VectorCheckers
 from daemon.circles.members.circle import Circle
 from daemon.circles.members.circles import Circles
 from daemon.circles.members.joining import JoinCircleDeps
-from daemon.circles.members.participation import ParticipationDeps, PersonalRemovals
+from daemon.circles.members.participation import ParticipationDeps
 from daemon.circles.publishing.bridge import Bridge
 from daemon.circles.publishing.ledger import Ledger
 from daemon.circles.publishing.live_results import LiveResults
@@ -97,15 +98,8 @@ def _make_circles(
         for announcement in circles.greeting():
             mesh.broadcast(announcement)
 
-    def removals() -> PersonalRemovals:
-        roster = mesh.view.holding.roster
-        if mesh.view.this_device.is_removed:  # it no longer acts for the person
-            return PersonalRemovals(generation=len(roster.removals_by_phrase))
-        members = roster.members.values()
-        return PersonalRemovals(
-            frozenset(e.device for e in members if e.is_removed and e.role.may_read),
-            len(roster.removals_by_phrase),
-        )
+    def devices() -> PersonalDevices:
+        return PersonalDevices.of(mesh.view.holding.roster, mesh.view.identity.device)
 
     def opened(circle: Circle) -> None:
         checkers.opened(circle.records)
@@ -130,7 +124,7 @@ def _make_circles(
             meet=meet_at_box,
             internet=store.common.internet,
             outer_addresses=mesh.outer.announced,
-            removals=removals,
+            devices=devices,
         ),
         join_deps=JoinCircleDeps(
             store.clocks.randomness, internet=store.common.internet

@@ -202,6 +202,7 @@ def _files_by_folder(
         lambda: (replica.keys.present_epoch, replica.keys.epoch),
         store.clocks.wall_ms,
         owed,
+        resets=lambda: replica.roster.resets,
     )
 
 

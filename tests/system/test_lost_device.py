@@ -1,12 +1,20 @@
 """A stolen computer with the unmodified program, and real daemons."""
 
+from contextlib import ExitStack
+
 import pytest
 
 from crdt.keys.phrase import new_phrase
 from tests.support.daemons.circle import found_circle
 from tests.support.daemons.command_line import CommandLine
 from tests.support.daemons.daemons import make_home, serving, wait_until
-from tests.support.daemons.device_groups import devices, standing, start, wait_in_step
+from tests.support.daemons.device_groups import (
+    devices,
+    pair,
+    standing,
+    start,
+    wait_in_step,
+)
 from tests.support.daemons.households import run
 
 
@@ -172,6 +180,35 @@ def test_a_circle_refuses_a_removed_computer_while_its_owner_is_away(tmp_path):
             lambda: "was removed" in (laptop.api.get(circle.route)["cause"] or "")
         )
         assert laptop.api.get(circle.route)["question"] == ""
+
+
+def test_a_circle_refuses_a_computer_that_the_thief_pairs(tmp_path):
+    """It keeps the owner's computer, which the stolen one had paired before."""
+    with (
+        devices(tmp_path, "stolen", "desk") as (laptop, desk),
+        serving(tmp_path / "friend") as friend,
+    ):
+        circle = found_circle([friend, desk], ["ben", "ada"])
+        wait_in_circle(circle, laptop)
+        stolen = laptop.api.get("/v1/status")["device"]["id"]
+        laptop.stop()
+        wait_until(lambda: circle.get(1)["links"] == 1)
+        run(desk, "revoke", stolen, "--yes")
+        friend.api.request("PUT", f"{circle.route}/question", {"question": "Later?"})
+        wait_until(lambda: circle.get(1)["question"] == "Later?")
+        wait_until(lambda: circle.get(1)["in_step"])
+        desk.stop()
+        with ExitStack() as apart:
+            apart.enter_context(friend.standing_still())
+            pair(start(laptop), tmp_path / "second")
+            with devices(tmp_path, "second") as (second,):
+                wait_in_circle(circle, second)
+                laptop.stop()
+
+                apart.close()
+
+                wait_until(lambda: "was removed" in str(second.api.get(circle.route)))
+                assert second.api.get(circle.route)["question"] == ""
 
 
 def test_a_removal_names_the_circles_and_stops_them(tmp_path):

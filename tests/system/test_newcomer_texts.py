@@ -2,6 +2,8 @@
 
 from hashlib import sha256
 
+import pytest
+
 from tests.support.daemons.daemons import node_path, wait_until
 from tests.support.daemons.device_groups import start
 from tests.support.daemons.households import household, run, wait_node, wait_role
@@ -34,6 +36,14 @@ def file_path(content):
 
 def stored_files(daemon, space):
     return len([*(folder_of_space(daemon.home, space) / "files").iterdir()])
+
+
+def placeholders(api):
+    return {each["label"] for each in api.get("/v1/nodes", type="placeholder")["items"]}
+
+
+def has_envelopes(relay):
+    return relay.sql("SELECT count(*) FROM relay.envelope") > 0
 
 
 def write_and_erase(daemon, space):
@@ -87,17 +97,23 @@ def test_no_way_brings_earlier_texts():
         write_and_remove(at_ada)
         held = secrets_of(ada.home, space)
 
-        def on_the_way():
+        def stored():
             at_ada.request("POST", "/v1/sync", {"wait": True})
-            records = [*of_relay(relay), *of_folder(stick, held.identity)]
-            return in_records(records, held.keys, *EARLIER, OFFLINE, TRASH)
+            return [*of_relay(relay), *of_folder(stick, held.identity)]
 
-        assert on_the_way() >= {*EARLIER}
+        def readable(records, daemon):
+            keys = secrets_of(daemon.home, space).keys
+            return in_records(records, keys, *EARLIER, OFFLINE, TRASH)
+
+        copied = stored()  # as in a relay's backup, or a cloud's file history
 
         at_bob = join_space(ada, space, bob, "Bob")
+
+        assert readable(copied, ada) >= {*EARLIER}
+        assert readable(copied, bob) == set()
         run(bob, "relay", "add", stick, "--space", space)
         wait_equal(at_ada, at_bob)
-        wait_until(lambda: not on_the_way())
+        wait_until(lambda: not readable(stored(), ada))
         at_desk = in_space(start(desk), space)
         at_desk.request("POST", "/v1/sync", {"paused": False})
         wait_equal(at_ada, at_bob, at_desk)
@@ -109,20 +125,75 @@ def test_no_way_brings_earlier_texts():
         assert in_home(ada.home, EARLIER[-1], space=space)  # her history stays
         for marker in (*EARLIER, ERASED, OFFLINE, TRASH):
             assert in_home(bob.home, marker, space=space) == set(), marker
-        assert not on_the_way()
+        assert not readable(stored(), ada)
         assert at_ada.get("/v1/trash/old")["body"] == f"{TRASH}\n"
 
 
+@pytest.mark.parametrize("way", ["relay", "folder"])
+def test_changes_under_an_earlier_key_reach_a_new_member(way):
+    """Their author left them before the invitation and stays off. The member gets their
+    result, though he and the inviter are not on together again.
+    """
+    with household() as house, relays(way == "relay") as running:
+        ada, bob = house.first("ada"), house.first("bob")
+        desk, space = house.further(ada, "desk"), new_space(ada)
+        wait_role(desk, space, "admin")
+        stick = house.folder / "stick"
+        stick.mkdir()
+        for each in (ada,) if running else (ada, desk):
+            place = running[0].invitation if running else stick
+            run(each, "relay", "add", place, "--space", space)
+        in_space(ada, space).put_node("plan")
+        wait_node(desk, space, "plan")
+        run(ada, "sync")
+        ada.stop()
+        for text in (f"roof\n{OFFLINE}\n", "roof\n"):
+            put_text(in_space(desk, space), "plan", text)
+        run(desk, "sync")
+        desk.stop()
+        for each in running:
+            each.stop()
+        stick.rename(house.folder / "pocket")
+        join_space(start(ada), space, bob, "Bob")
+        wait_equal(in_space(ada, space), in_space(bob, space))
+        bob.stop()
+        (house.folder / "pocket").rename(stick)
+        for each in running:
+            each.start()
+
+        def text_at(daemon):
+            daemon.api.request("POST", f"/v1/sync?space={space}", {"wait": True})
+            found = in_space(daemon, space).request("GET", node_path("plan", "/body"))
+            return found.content
+
+        wait_until(lambda: text_at(ada) == b"roof\n")
+        wait_until(lambda: not any(map(has_envelopes, running)))
+        run(ada, "sync")
+        ada.stop()
+        start(bob)
+        if not running:
+            run(bob, "relay", "add", stick, "--space", space)
+
+        wait_until(lambda: text_at(bob) == b"roof\n")
+        assert in_home(bob.home, OFFLINE, space=space) == set()
+
+
 def test_no_former_name_and_no_replaced_attachment_arrives():
-    """A program still finds the note by its first name."""
+    """Nor that of a missing note. A program still finds a note by its first name."""
     with household() as house:
         ada, bob = house.first("ada"), house.first("bob")
         space = new_space(ada)
         at_ada, folder = in_space(ada, space), house.folder / "family"
         folder.mkdir()
+        (folder / "Home.md").write_text("[[zzzdivorce]] [[old/zzzlawyer]]\n")
+        run(ada, "folder", "add", folder, "--space", space)
+        wait_until(lambda: len(placeholders(at_ada)) == 2)
+        assert placeholders(at_ada) == {"zzzdivorce", "old/zzzlawyer"}
         (folder / "zzzdivorce.md").write_text("![[scan.png]]\n")
         (folder / "scan.png").write_bytes(b"first")
-        run(ada, "folder", "add", folder, "--space", space)
+        wait_until(lambda: placeholders(at_ada) == {"old/zzzlawyer"})
+        (folder / "Home.md").write_text("[[Garden]]\n")
+        wait_until(lambda: placeholders(at_ada) == {"Garden"})
         wait_until(lambda: at_ada.request("GET", file_path(b"first")).status == 200)
         key = at_ada.get(node_path("zzzdivorce"))["key"]
         (folder / "zzzdivorce.md").rename(folder / "Plans.md")
@@ -135,6 +206,12 @@ def test_no_former_name_and_no_replaced_attachment_arrives():
         wait_equal(at_ada, at_bob)
         wait_until(lambda: at_bob.request("GET", file_path(b"second")).status == 200)
         assert (stored_files(ada, space), stored_files(bob, space)) == (2, 1)
-        assert in_home(bob.home, "zzzdivorce", space=space) == set()
+        assert in_home(bob.home, "zzzdivorce", "zzzlawyer", space=space) == set()
+        put_text(at_bob, "Home", "[[Garden]] [[old/zzzlawyer]]\n")
+        wait_until(lambda: placeholders(at_ada) == {"Garden", "old/zzzlawyer"})
+        put_text(at_bob, "old/zzzlawyer", "by its link\n")
+        wait_equal(at_ada, at_bob)
+        run(ada, "export", house.folder / "copy", "--space", space)
+        assert (house.folder / "copy/old/zzzlawyer.md").exists()
         put_text(at_ada, "zzzdivorce", "by a program\n")
         wait_until(lambda: (folder / "Plans.md").read_text() == "by a program\n")

@@ -23,8 +23,10 @@ SLOT_MS: Final = 60 * 60 * 1000
 """How long a device uses one token."""
 ACCEPTED_SLOTS: Final = (0, -1, 1)
 """Slots whose tokens are accepted, relative to the current one: clocks differ."""
-MAX_EPOCHS: Final = 4
-"""Newest epochs whose tokens are accepted: a device may not know the newest yet."""
+MAX_EPOCHS: Final = 40
+"""Newest epochs whose tokens are accepted. Each new member begins one, and a device may
+have been off while all of them joined.
+"""
 _LABEL: Final = "discovery"
 _CONTEXT: Final = b"fractality/1 discovery token\0"
 

@@ -9,7 +9,7 @@ file:
 2. A removed device can open the folder, so each part is sealed for the members, too.
 """
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from typing import Annotated, Final, Literal
 
 import msgspec
@@ -66,11 +66,13 @@ def part_count(size: int) -> int:
     return max(1, -(-size // FILE_BYTES))
 
 
-def part_nonce(keys: FolderKeys, file: bytes, index: int) -> bytes:
-    """Return the file name prefix for part `index` of the attachment with
-    hash `file`.
+def part_nonce(keys: FolderKeys, file: bytes, index: int, reset: bytes = b"") -> bytes:
+    """Return the file name prefix for part `index` of the attachment with hash `file`.
+
+    `reset` is the id of the epoch that last reset the space's keys, if any: a new
+    member cannot read the parts from before it.
     """
-    context = file + index.to_bytes(4)
+    context = file + index.to_bytes(4) + reset
     return derive(keys.name_secret, "attachment in a folder", context=context)[
         :NONCE_BYTES
     ]
@@ -79,15 +81,6 @@ def part_nonce(keys: FolderKeys, file: bytes, index: int) -> bytes:
 def by_nonce(names: Iterable[bytes]) -> dict[bytes, bytes]:
     """Index file names by their nonce prefix; the rest differs between devices."""
     return {name[:NONCE_BYTES]: name for name in names}
-
-
-def found_parts(
-    names: Mapping[bytes, bytes], keys: FolderKeys, file: bytes, size: int
-) -> list[bytes | None]:
-    """Return the file name of each part of an attachment, None for missing parts.
-    `names` is the transfer folder's listing, indexed by `by_nonce`.
-    """
-    return [names.get(part_nonce(keys, file, at)) for at in range(part_count(size))]
 
 
 def seal_part(epoch: EpochKey, file: bytes, index: int, content: bytes) -> list[bytes]:

@@ -67,6 +67,15 @@ class FolderView(msgspec.Struct, frozen=True):
         ]
         return max(whole, key=lambda each: each[:2])[2] if whole else None
 
+    def without(self, epochs: Collection[bytes]) -> FolderView:
+        """Return the view without the changes that manifests of these epochs list."""
+        manifests = {
+            device: msgspec.structs.replace(each, checkpoint=None, envelopes=())
+            for device, each in self.manifests.items()
+            if each.epoch in epochs
+        }
+        return msgspec.structs.replace(self, manifests={**self.manifests, **manifests})
+
     def missing(self) -> list[StoredFile | EnvelopeFile]:
         """Return the files that some manifest lists and that are not there."""
         listed = (each for found in self.manifests.values() for each in found.files)

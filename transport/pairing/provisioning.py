@@ -108,7 +108,7 @@ def _find_fault(
         return "the other device is not in the roster"
     if any(epoch_key(epoch.secret) != epoch for epoch in keys.epochs):
         return "the key of an epoch is not the right one"
-    if not roster.epochs.keys() <= {epoch.id for epoch in keys.epochs}:
+    if not roster.epochs.keys() - roster.closed <= {epoch.id for epoch in keys.epochs}:
         return "the key of an epoch is missing"
     if keys.present_epoch.id != roster.present_epoch:
         return "the key of the present epoch is not the last"

@@ -25,6 +25,8 @@ _HAS_CONTENT: Final = (
     f" {DELETED_BY_SOMEBODY})"
 )
 """SQL condition for nodes that were deleted, or left behind by a rename."""
+_NAMES_NOTE: Final = f"(type = 'placeholder' AND label != key AND ({NOT_ERASED}))"
+"""SQL condition for placeholders whose label tells more than their key."""
 
 
 def trash_start_ms(connection: apsw.Connection) -> int | None:
@@ -81,7 +83,8 @@ def nodes_to_withhold(connection: apsw.Connection, limit: int) -> list[Node]:
     """Return trashed nodes whose content or file name a new member would get."""
     rows = connection.execute(
         f"SELECT {NODE_COLUMNS} FROM node WHERE state = {TRASHED} AND NOT {IS_WITHHELD}"
-        f" AND ({_HAS_CONTENT} OR instr(metadata, '\"{ORIGIN}\":')) LIMIT ?",
+        f" AND ({_HAS_CONTENT} OR instr(metadata, '\"{ORIGIN}\":') OR {_NAMES_NOTE})"
+        " LIMIT ?",
         (limit,),
     )
     return [to_node(row) for row in rows]

@@ -73,7 +73,7 @@ def put_node(
         if batch.is_visible(number):
             return Outcome(command.key, is_changed=False)
         present = batch.node(number)
-        if present is not None and is_unused(present):
+        if present is not None and is_unused(present) and not is_erased(present):
             return from_trash(batch, number, present)
     key = checked_node(command)
     before = _emptied(batch, number)

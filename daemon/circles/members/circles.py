@@ -363,8 +363,10 @@ class Circles(RunningPart, MeshListener):
     def _card(self, who: CircleIdentity) -> bytes:
         """Return the card of this device for a circle that the person joins."""
         addresses = self._deps.places(who.circle)
-        now_ms = self._deps.clocks.wall_ms()
-        return make_card(who.circle, who.author, who.device, now_ms, addresses).content
+        now_ms, sponsors = self._deps.clocks.wall_ms(), self._deps.sponsors(who)
+        return make_card(
+            who.circle, who.author, who.device, now_ms, addresses, sponsors=sponsors
+        ).content
 
     async def _begin(self, founding: Statement, membership: CircleMembership) -> Circle:
         """Store a new circle and open it, unless it is open already."""
@@ -389,7 +391,7 @@ class Circles(RunningPart, MeshListener):
             stored,
             self._identity,
             self._deps.clocks,
-            self._deps.removals().generation,
+            self._deps.devices().generation,
         )
         circle = Circle(stored, records, self._circle_deps)
         circle.participation.pause(is_paused=self._is_paused)

@@ -11,6 +11,7 @@ from msgspec.structs import replace
 
 from crdt.circle_records.card import Card
 from crdt.ids import AuthorKey, DeviceId
+from crdt.roster.circle_devices import DeviceRemovals
 
 Directory = Mapping[DeviceId, "KnownDevice"]
 
@@ -24,13 +25,14 @@ class KnownDevice(msgspec.Struct, frozen=True):
     hpke_key: bytes
     addresses: tuple[str, ...]
     is_removed: bool = False
+    sponsors: tuple[DeviceId, ...] = ()
 
 
 def directory(
     cards: Iterable[Card],
     present: Container[AuthorKey],
     me: AuthorKey,
-    removed: Container[tuple[AuthorKey, DeviceId]] = (),
+    removals: DeviceRemovals | None = None,
 ) -> Directory:
     """Return the devices of present members and of this person."""
     # A device that gets a new signing key keeps its HPKE key.
@@ -41,10 +43,15 @@ def directory(
     }
     return {
         card.device: KnownDevice(
-            card.device, card.author, card.device_key, card.hpke_key, card.addresses
+            card.device,
+            card.author,
+            card.device_key,
+            card.hpke_key,
+            card.addresses,
+            sponsors=card.sponsors,
         )
         for card in newest.values()
-        if (card.author, card.device) not in removed
+        if not (removals and removals.find(card.author, card.device, card.sponsors))
     }
 
 

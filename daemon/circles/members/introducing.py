@@ -22,8 +22,9 @@ from crdt.decoding import read_msgpack
 from crdt.errors import PeerError, StoreError
 from crdt.ids import DeviceId
 from crdt.keys.crypto import open_sealed, seal_to
+from crdt.roster.circle_devices import DeviceRemovals
 from crdt.roster.circle_keys import CircleIdentity
-from crdt.roster.circle_roster import is_present, person, removed_devices
+from crdt.roster.circle_roster import is_present, person
 from daemon.circles.members.directory import KnownDevice
 from daemon.circles.records.records import CircleRecords
 from daemon.sync.connections.shown_statements import (
@@ -110,7 +111,9 @@ class CircleIntroductions:
             if member is None or not self._may_answer():
                 return None
             verify_card(card)
-            removal = removed_devices(roster).get((card.author, card.device))
+            removal = DeviceRemovals(roster).find(
+                card.author, card.device, card.sponsors
+            )
             if not member.is_removed and removal is None:
                 await self._records.keep(ItemKind.CARD, [asked.card])
         except PeerError, StoreError:

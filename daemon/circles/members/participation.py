@@ -24,15 +24,16 @@ from crdt.circle_records.card import Card, decode_card, make_card, newest, verif
 from crdt.circle_records.items import ItemKind
 from crdt.errors import FractalityError, PeerError
 from crdt.ids import CircleId, DeviceId
-from crdt.keys.crypto import KEY_BYTES, SigningKey, device_id
-from crdt.roster.circle_duties import Duty, duties, fulfil
-from crdt.roster.circle_keys import CircleIdentity, device_seed
-from crdt.roster.circle_roster import (
-    is_present,
-    person,
+from crdt.keys.crypto import KEY_BYTES
+from crdt.roster.circle_devices import (
+    DeviceRemovals,
+    PersonalDevices,
+    ids_in_circle,
     remove_devices,
-    removed_devices,
 )
+from crdt.roster.circle_duties import Duty, duties, fulfil
+from crdt.roster.circle_keys import CircleIdentity
+from crdt.roster.circle_roster import is_present, person
 from daemon.circles.boxes.circle_boxes import BoxUse, CircleBoxes
 from daemon.circles.boxes.circle_relays import (
     CircleRelay,
@@ -80,14 +81,6 @@ _REST_SECONDS: Final = 60.0
 _SUM_BYTES: Final = 32
 
 
-class PersonalRemovals(msgspec.Struct, frozen=True):
-    """The devices that were removed from the personal space."""
-
-    devices: frozenset[DeviceId] = frozenset()
-    generation: int = 0
-    """How many removals were signed with the recovery phrase."""
-
-
 class ParticipationDeps(msgspec.Struct, frozen=True):
     """Functions of this device that all circles need."""
 
@@ -103,8 +96,12 @@ class ParticipationDeps(msgspec.Struct, frozen=True):
     meet: MeetAtRelay | None = None
     internet: Internet = msgspec.field(default_factory=Internet)
     outer_addresses: Callable[[], Sequence[str]] = tuple
-    removals: Callable[[], PersonalRemovals] = PersonalRemovals
-    """Returns which devices this person has removed."""
+    devices: Callable[[], PersonalDevices] = PersonalDevices
+
+    def sponsors(self, who: CircleIdentity) -> tuple[DeviceId, ...]:
+        """Return the ids in a circle of the devices from which this one was paired."""
+        sponsors = self.devices().sponsors
+        return tuple(ids_in_circle(who.author, sponsors, [who.generation]))
 
     def places(self, circle: CircleId, named: Iterable[str] = ()) -> tuple[str, ...]:
         """Return where members of a circle reach this device: addresses, then relays.
@@ -138,8 +135,9 @@ class Participation(RunningPart):
         self._differing: set[DeviceId] = set()
         self._joined_ms: int | None = None
         self._is_paused = False
-        self._removed = removed_devices(records.roster)
-        self._removals_told = PersonalRemovals()
+        self._sponsors = deps.sponsors(who)
+        self._removals = DeviceRemovals(records.roster)
+        self._devices_told = PersonalDevices()
         self.ended: Final = asyncio.Event()
         """Set once this person has left or was removed, and another member or device
         knows it.
@@ -198,7 +196,7 @@ class Participation(RunningPart):
     @property
     def is_removed(self) -> bool:
         """Whether another device of this person has removed this one."""
-        return (self._author, self._me) in self._removed
+        return self._removals.find(self._author, self._me, self._sponsors) is not None
 
     @property
     def is_paused(self) -> bool:
@@ -303,7 +301,7 @@ class Participation(RunningPart):
     def _follow_removed_devices(self) -> None:
         """End the sessions with removed devices, and pause if this is one."""
         was_removed = self.is_removed
-        self._removed = removed_devices(self._records.roster)
+        self._removals = DeviceRemovals(self._records.roster)
         for device in filter(self._is_removed_device, self.sessions.peers):
             self.sessions.stop(device, CircleEnd.REMOVED)
         if self.is_removed != was_removed:
@@ -311,12 +309,12 @@ class Participation(RunningPart):
 
     def _is_removed_device(self, device: DeviceId) -> bool:
         each = self._known.get(device)
-        return each is not None and (each.author, device) in self._removed
+        return bool(each and self._removals.find(each.author, device, each.sponsors))
 
     def _follow(self) -> None:
         """Update the known devices after a change of members or cards."""
         cards = (*self._records.sets.cards, *self._own.values())
-        known = directory(cards, self._records.members, self._author, self._removed)
+        known = directory(cards, self._records.members, self._author, self._removals)
         self._known = with_leaving(known, self._known, self._leaving)
         self.connecting.update_devices(self._known)
         self._is_due.set()
@@ -433,21 +431,19 @@ class Participation(RunningPart):
 
     async def remove_own_devices(self) -> None:
         """Remove from the circle the devices that left the personal space."""
-        removals, author = self._deps.removals(), self._who.author
+        devices = self._deps.devices()
         is_member = is_present(self._records.roster, self._author)
-        if removals == self._removals_told or self.is_removed or not is_member:
+        if devices == self._devices_told or self.is_removed or not is_member:
             return
-        devices = {
-            device_id(SigningKey(device_seed(author, each, generation)).public_key)
-            for each in removals.devices
-            for generation in range(removals.generation + 1)
-        }
-        if new := [e for e in devices if (self._author, e) not in self._removed]:
+        generations = range(devices.generation, -1, -1)
+        removed = ids_in_circle(self._who.author, devices.removed, generations)
+        if new := [e for e in removed if not self._removals.find(self._author, e)]:
+            kept = ids_in_circle(self._who.author, devices.present, generations)
             await self._records.add_statement(
-                lambda roster, author, _: remove_devices(roster, author, new)
+                lambda roster, author, _: remove_devices(roster, author, new, kept)
             )
         else:
-            self._removals_told = removals
+            self._devices_told = devices
 
     async def _renew_card(self) -> None:
         """Make a new card if the addresses changed, and give it to the members."""
@@ -455,7 +451,8 @@ class Participation(RunningPart):
         named = () if card is None else card.addresses
         addresses = self._deps.places(self._who.circle, named)
         if self._deps.addresses() and (
-            card is None or set(card.addresses) != set(addresses)
+            card is None
+            or (set(card.addresses), card.sponsors) != (set(addresses), self._sponsors)
         ):
             now_ms = self._deps.clocks.wall_ms()
             sequence = now_ms if card is None else max(now_ms, card.sequence + 1)
@@ -465,6 +462,7 @@ class Participation(RunningPart):
                 self._who.device,
                 sequence,
                 addresses,
+                sponsors=self._sponsors,
             )
             self._deps.announce()
             self._follow()

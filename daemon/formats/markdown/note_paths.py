@@ -15,7 +15,7 @@ from collections.abc import Iterable
 from typing import Final
 
 from crdt.graph.energy import SETTINGS_TYPE
-from crdt.graph.opaque_keys import is_opaque
+from crdt.graph.opaque_keys import is_opaque, spelled_key
 from crdt.graph.origin import Origin
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
@@ -60,8 +60,8 @@ def note_paths(nodes: Iterable[ExportedNode]) -> dict[NodeKey, str]:
             continue
         if origin := note_origin(exported):
             paths[node.key] = names.free(_path(_path_in(origin, node.key)))
-        elif _is_name(node.key, node.label):
-            path = _UNLINKABLE.sub("_", node.key)
+        elif _is_name(spelled := spelled_key(node), node.label):
+            path = _UNLINKABLE.sub("_", spelled)
             paths[node.key] = names.free(_path(path))
         else:
             labelled.append((node.key, node.label))

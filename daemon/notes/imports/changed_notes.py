@@ -21,6 +21,7 @@ from crdt.graph.commands import (
     text_tag,
 )
 from crdt.graph.items import ItemFields
+from crdt.graph.opaque_keys import is_opaque
 from crdt.graph.origin import origin_of, shown_metadata
 from crdt.graph.records import Metadata, is_same
 from crdt.ids import NodeKey
@@ -74,9 +75,9 @@ class TakenNote(msgspec.Struct, frozen=True):
 
     @property
     def placeholders(self) -> list[str]:
-        """The keys of the placeholders that its links need."""
+        """The names of the placeholders that its links need."""
         return [
-            node.key
+            node.label if is_opaque(node.key) else node.key
             for each in self.commands
             if isinstance(each, TakeLinks)
             for node in each.missing
@@ -289,7 +290,9 @@ class SourceNotes:
         lost = [
             each
             for each in names.all_absent()
-            if is_mixed(MarkdownLink(each, is_relative=False), former, name)
+            if is_mixed(
+                MarkdownLink(names.spelled(each), is_relative=False), former, name
+            )
         ]
         sources = self._replica.index.sources
         ends = {end for target in (key, *lost) for _, end in sources(target)}

@@ -162,12 +162,10 @@ class AffectedTexts:
         by_source = defaultdict[str, list[NodeKey]](list)
         for _, key in self._graph.index.sources(placeholder):
             by_source[scope_of(self._names.node(key)).source].append(key)
-        name = last_name(placeholder)
+        target = self._names.spelled(placeholder)
+        name, link = last_name(target), MarkdownLink(target, is_relative=False)
         for source, keys in by_source.items():
-            link, scope = (
-                MarkdownLink(placeholder, is_relative=False),
-                LinkScope("", source),
-            )
+            scope = LinkScope("", source)
             is_named = source and self._names.source(source).called(name)
             if is_named or self._names.resolve(link, scope) is not None:
                 for key in keys:

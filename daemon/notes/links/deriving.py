@@ -125,7 +125,11 @@ class Deriver:
         self, pointers: Pointers, scope: LinkScope, *, placeholders: bool
     ) -> TextEdges:
         targets = LinkTargets(
-            self._names, self._expected, AddedNodes(), placeholders=placeholders
+            self._names,
+            self._expected,
+            AddedNodes(),
+            placeholders=placeholders,
+            is_shared=self._replica.is_shared,
         )
         return targets.of_text(pointers, scope)
 

@@ -15,7 +15,7 @@ import msgspec
 from msgspec.structs import replace
 
 from crdt.graph.events import LOCAL, Event
-from crdt.graph.opaque_keys import opaque_key
+from crdt.graph.opaque_keys import opaque_key, spelled_key
 from crdt.graph.origin import became, origin_of
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
@@ -221,11 +221,18 @@ class GraphNames:
     def placeholder(self, name: str, scope: LinkScope) -> NodeKey | None:
         """Return the placeholder for a name, in whatever case it is spelled."""
         wanted = {*map(folded, _keys_for(name, scope))} if name else set()
-        found = (
-            self.node(e) for e in self.absent(last_name(name)) if folded(e) in wanted
-        )
-        keys = (node.key for node in found if node and node.type == PLACEHOLDER_TYPE)
-        return min(keys, key=lambda key: (len(key), key), default=None)
+        found = [
+            (len(spelled), spelled, node.key)
+            for node in filter(None, map(self.node, self.absent(last_name(name))))
+            if node.type == PLACEHOLDER_TYPE
+            and folded(spelled := spelled_key(node)) in wanted
+        ]
+        return min(found)[-1] if found else None
+
+    def spelled(self, key: NodeKey) -> NodeKey:
+        """Return the link target for which the placeholder with this key stands."""
+        node = self.node(key)
+        return key if node is None else spelled_key(node)
 
     def deleted(self, name: str, scope: LinkScope) -> NodeKey | None:
         """Return the trashed node `name` to which the linking note has an edge."""

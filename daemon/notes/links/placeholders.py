@@ -6,6 +6,7 @@ from functools import partial
 
 from crdt.graph.commands import Executable, RestoreNode, SetAside
 from crdt.graph.derived import is_derived
+from crdt.graph.opaque_keys import spelled_key
 from crdt.graph.origin import is_unused
 from crdt.graph.records import DEFAULT_NETWORK, Node
 from crdt.ids import NodeKey
@@ -96,7 +97,7 @@ def only_stands(node: Node) -> bool:
 
 def has_placeholder_label(node: Node) -> bool:
     """Whether a node has the default label of a placeholder with its key."""
-    return node.label in (label_of(posixpath.basename(node.key)), node.key)
+    return node.label in (label_of(posixpath.basename(node.key)), spelled_key(node))
 
 
 def _present(replica: Replica, numbers: Iterable[int]) -> list[int]:

@@ -10,6 +10,7 @@ from collections.abc import Container, Iterable
 import msgspec
 
 from crdt.graph.commands import AddNode, ImportEdge, PutEdge, PutNode
+from crdt.graph.opaque_keys import opaque_key
 from crdt.graph.origin import is_unused
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import any_node
@@ -60,12 +61,14 @@ class LinkTargets:
         added: AddedNodes,
         *,
         placeholders: bool = True,
+        is_shared: bool = False,
     ) -> None:
         """Without `placeholders`, a link gets no edge if it would need a new one."""
         self._names = names
         self._expected = expected
         self._added = added
         self._placeholders = placeholders
+        self._is_shared = is_shared
 
     def of_text(self, pointers: Pointers, scope: LinkScope) -> TextEdges:
         """Return the edges of one text."""
@@ -119,13 +122,18 @@ class LinkTargets:
     ) -> NodeKey | None:
         key = self._names.placeholder(node.key, scope)
         if key is None and self._placeholders:
-            key = free_key(scope.source or PLACEHOLDER_TYPE, node.key, self._is_free)
-            found.missing[key] = AddNode(key, node.label, node.type)
+            name = free_key(scope.source or PLACEHOLDER_TYPE, node.key, self._is_free)
+            key, label = self._key_of(name), name if self._is_shared else node.label
+            found.missing[key] = AddNode(key, label, node.type)
         return key
 
-    def _is_free(self, key: NodeKey) -> bool:
-        """Whether a placeholder can have a key, and replaces nothing in the trash."""
-        node = any_node(self._names.graph, key)
+    def _key_of(self, name: NodeKey) -> NodeKey:
+        """Return a placeholder's key. It outlives the link."""
+        return opaque_key(name) if self._is_shared else name
+
+    def _is_free(self, name: NodeKey) -> bool:
+        """Whether a placeholder can have a name, and replaces nothing in the trash."""
+        node = any_node(self._names.graph, self._key_of(name))
         if node is None or is_unused(node) or only_stands(node):
             return True
         return node.type == PLACEHOLDER_TYPE and node.deleted_ms is None

@@ -255,6 +255,7 @@ class Mesh(RunningPart):
             return
         has_new_dispute = bool(committed.state.disputed - self.view.holding.disputed)
         self.view.holding = committed.state
+        self.scrub.follow_withheld()
         self._sessions.committed(committed)
         self.confirmations.changed()
         if has_new_dispute and self._is_started:  # else the start does it
@@ -272,7 +273,7 @@ class Mesh(RunningPart):
             self._tell("sync.state", device)
         if change.has_new_keys:
             self.view.lacks_key = False
-        self.scrub.roster_changed()
+        self.scrub.follow_withheld()
         self._sessions.statements_changed()
         self.confirmations.changed()
         self._follow_roster()

@@ -76,10 +76,11 @@ class RelayScrub:
         is_clean = self.is_current and self._progress.erased is None
         return [] if is_clean else self._due()
 
-    def roster_changed(self) -> None:
-        """Start replacing the relays' data if this device has invited a new member."""
-        before, self._withheld = self._withheld, self._owner.replica.withheld
-        if before.invited != self._withheld.invited:
+    def follow_withheld(self) -> None:
+        """Start replacing the relays' data if a new member cannot read it."""
+        before, now = self._withheld, self._owner.replica.withheld
+        self._withheld = now
+        if (before.invited, before.epoch) != (now.invited, now.epoch):
             self.scrubbed()
 
     def _due(self) -> list[DeviceId]:

@@ -1,6 +1,7 @@
 """Adds the device that an invitation admits to the roster, or removes it again."""
 
 from collections.abc import Callable, Sequence
+from functools import partial
 
 import msgspec
 
@@ -9,8 +10,9 @@ from crdt.keys.crypto import KEY_BYTES, device_id
 from crdt.keys.identity import Identity
 from crdt.keys.space_keys import encode_space_keys
 from crdt.replica.replica import Replica
-from crdt.roster.authoring import add, remove
-from crdt.roster.membership import RosterChange
+from crdt.roster.authoring import add, remove, reset_keys
+from crdt.roster.member_names import member_of, present_names
+from crdt.roster.membership import Membership, RosterChange
 from crdt.roster.roster import Role
 from crdt.roster.statement import Applicant
 from crdt.vectors import EMPTY_CHAIN
@@ -74,19 +76,34 @@ class RosterAdmission(msgspec.Struct, frozen=True):
             name=newcomer.name,
             consent=newcomer.consent,
         )
-        change = replica.make_statement(
-            lambda roster, identity, keys: add(
-                roster, identity, keys, applicant, Role(newcomer.role or Role.ADMIN)
-            ),
-            self.wall_ms(),
+        role = Role(newcomer.role or Role.ADMIN)
+        change = replica.make_statements(
+            partial(self._with_device, applicant, role), self.wall_ms()
         )
+        epochs = replica.roster.open_epochs(replica.keys)
+        keys = msgspec.structs.replace(replica.keys, epochs=epochs)
         provisioning = DeviceProvisioning(
             person_secret=self.identity.person_secret,
-            space_keys=encode_space_keys(replica.keys),
+            space_keys=encode_space_keys(keys),
             statements=tuple(replica.statements),
             addresses=tuple(self.addresses()),
         )
         return change, provisioning
+
+    def _with_device(
+        self, applicant: Applicant, role: Role, membership: Membership
+    ) -> Membership:
+        """Add a device. A new member first gets an epoch that opens no earlier one."""
+        roster, member = membership.roster, member_of(applicant.name)
+        if self.is_shared and (
+            roster.needs_rotation
+            or member not in present_names(roster, membership.keys)
+        ):
+            secret = self.randomness(KEY_BYTES)
+            reset = partial(reset_keys, new_epoch_secret=secret)
+            membership = membership.with_own_statement(reset)
+        adding = partial(add, applicant=applicant, role=role)
+        return membership.with_own_statement(adding)
 
     def _dismiss(self, replica: Replica, newcomer: Newcomer) -> RosterChange | None:
         device = device_id(newcomer.public_key)

@@ -7,6 +7,7 @@ that this device lacks, then writes the data that the folder lacks. Rules of thi
    manifest that listed it: folders may sync out of order. Erased content goes at once.
 2. A folder error ends only the current step. Data read until then is durable.
 3. A device whose home was copied writes nothing: others could not tell the two apart.
+4. The folder must serve the newest member, so it lacks what only closed epochs have.
 """
 
 import logging
@@ -86,6 +87,10 @@ class LocalState(msgspec.Struct, frozen=True):
     """The files with content that this device has scrubbed."""
     attachments: ConfirmedFiles | None = None
     """None until the attachments of this device are listed."""
+    closed: frozenset[bytes] = frozenset()
+    """Ids of the earlier epochs whose keys the newest member lacks."""
+    unreadable: frozenset[bytes] = frozenset()
+    """Ids of the closed epochs whose keys this device lacks."""
 
 
 class FolderPort(Protocol):
@@ -269,7 +274,7 @@ class FolderExchange:
             and all(map(view.is_here, manifest.statements))
             for manifest in view.manifests.values()
         )
-        if has_roster and covers(available(view), state.vector):
+        if has_roster and covers(available(view.without(state.closed)), state.vector):
             return state.vector, state.roster
         return None
 
@@ -323,11 +328,14 @@ class FolderExchange:
             chainless=self._port.state().chainless,
         )
 
+    def _readable(self) -> FolderView:
+        return self._view().without(self._port.state().unreadable)
+
     async def _take(self) -> None:
         """Read the data this device lacks; statements first, as they carry keys."""
         while await self._take_statements() or await self._take_envelopes():
             pass
-        found = needed_checkpoint(self._view(), self._port.state().vector)
+        found = needed_checkpoint(self._readable(), self._port.state().vector)
         if found is None or found.files[0].name in self._memory.tried:
             return
         files = found.files
@@ -366,7 +374,7 @@ class FolderExchange:
     async def _take_envelopes(self) -> bool:
         """Read one file that has new envelopes; return whether there was one."""
         held = self._port.state().vector
-        found = next_envelopes(self._view(), held, self._memory.tried)
+        found = next_envelopes(self._readable(), held, self._memory.tried)
         if found is None:
             return False
         writer, file = found
@@ -386,16 +394,16 @@ class FolderExchange:
         now_ms, memory = self._awake_ms(), self._memory
         if now_ms < memory.next_write_ms and not is_urgent:
             return
-        view = self._view()
+        state = self._port.state()
+        view, vector = self._view().without(state.closed), state.vector
         own = view.manifests.get(self._device)
-        vector = self._port.state().vector
         awaited = view.manifests.keys() - {self._device}
         settled = {
             each: memory.settled.get(each, 0) if each in awaited else count
             for each, count in vector.items()
         }
         following = await self._next_manifest(
-            view, own or self._empty_manifest(), vector if is_urgent else settled
+            state, view, own or self._empty_manifest(), vector if is_urgent else settled
         )
         if own is not None and _same(own, following):
             return
@@ -438,13 +446,12 @@ class FolderExchange:
         )
 
     async def _next_manifest(
-        self, view: FolderView, own: Manifest, held: VersionVector
+        self, state: LocalState, view: FolderView, own: Manifest, held: VersionVector
     ) -> Manifest:
         """Write the files that the folder lacks; return a manifest that lists them.
 
         `held` are the envelopes that should be in the folder.
         """
-        state = self._port.state()
         roster, statements = state.roster, own.statements
         if own.roster != roster or not all(map(view.is_here, statements)):
             statements = await self._write_statements()
@@ -467,8 +474,8 @@ class FolderExchange:
             protocol=PROTOCOL,
             number=max(own.number + 1, self._wall_ms()),
             held=dict(now.vector),
-            epoch=now.epoch,
-            digest=self._port.digest(now.epoch),
+            epoch=state.epoch,  # a later one would hide that its files are closed
+            digest=self._port.digest(state.epoch),
             roster=roster,
             statements=statements,
             checkpoint=checkpoint,

@@ -47,6 +47,8 @@ class MeshPort(msgspec.Struct, frozen=True):
         view = self.mesh.view
         here, roster = view.this_device, view.holding.roster
         own = roster.member(here.device)
+        keys = self.owner.replica.keys
+        closed = self.owner.replica.roster.closed - {keys.present_epoch.id}
         return LocalState(
             vector=here.vector,
             roster=roster.fingerprint,
@@ -56,12 +58,14 @@ class MeshPort(msgspec.Struct, frozen=True):
                 for each in view.others
                 if roster.members[each].may_read
             ],
-            epoch=self.owner.replica.keys.present_epoch.id,
+            epoch=keys.present_epoch.id,
             may_write=not here.is_removed and here.device not in here.forked,
             may_give_checkpoint=own is not None and own.may_write,
             chainless=roster.chainless,
             erased=erased_files(self.mesh),
             attachments=self.mesh.confirmations.own_files(),
+            closed=closed,
+            unreadable=closed - {each.id for each in keys.epochs},
         )
 
     def digest(self, epoch: bytes) -> bytes | None:

@@ -54,7 +54,7 @@ from daemon.sync.transfer_folders.report import (
 from fractality_client.messages import Message
 from transport.containment import report_fault
 from transport.file_sync.frames import FileHash
-from transport.folder_sync.carried_files import FILES_FOLDER, by_nonce, found_parts
+from transport.folder_sync.carried_files import FILES_FOLDER
 from transport.folder_sync.sealed_file import folder_keys
 from transport.lifetime import RunningPart
 
@@ -78,6 +78,9 @@ class AttachmentCarrier(Protocol):
 
     def count_missing(self) -> int:
         """Count the local attachments that the transfer folder still needs."""
+
+    def stored(self, sizes: dict[FileHash, int]) -> set[FileHash]:
+        """Return the attachments among `sizes` that are whole in the folder."""
 
 
 class SyncedNotes(Protocol):
@@ -243,12 +246,7 @@ class SharedFolders(RunningPart):
 
     def stored(self, sizes: dict[FileHash, int]) -> set[FileHash]:
         """Return the attachments among `sizes` that are whole in a transfer folder."""
-        found = set[FileHash]()
-        for each in self._used.values():
-            if names := by_nonce(each.inner.names):
-                parts = partial(found_parts, names, each.inner.keys)
-                found.update(e for e, size in sizes.items() if all(parts(e, size)))
-        return found
+        return {e for each in self._used.values() for e in each.carrier.stored(sizes)}
 
     async def add(self, text: str, *, all_spaces: bool = False) -> FolderReport:
         """Start using a transfer folder, resume it, or extend it to `all_spaces`.

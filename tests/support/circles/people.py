@@ -11,6 +11,7 @@ from crdt.ids import AuthorKey, CircleId, DeviceId, SpaceId
 from crdt.keys.crypto import person_keys
 from crdt.keys.identity import Identity, new_paired_identity
 from crdt.keys.space_keys import EpochKey, epoch_key
+from crdt.roster.circle_devices import remove_devices
 from crdt.roster.circle_duties import duties, fulfil
 from crdt.roster.circle_keys import (
     CircleIdentity,
@@ -26,7 +27,6 @@ from crdt.roster.circle_roster import (
     grant,
     invite,
     leave,
-    remove_devices,
     remove_person,
     rename,
     rotate,
@@ -258,7 +258,9 @@ class Circle:
             case "leaves":
                 return Leave()
             case "disowns":
-                return RemoveDevices((self.who(rest or self.founder).device.device,))
+                return RemoveDevices(
+                    (self.who(rest or self.founder).device.device,), ()
+                )
             case "rotates":
                 return Rotate(_epoch(roster, new, there))
             case "renames":

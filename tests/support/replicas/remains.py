@@ -35,13 +35,12 @@ def unpacked(value, keys):
                 yield from unpacked(zlib.decompress(value[start:]), keys)
         with suppress(PeerError):
             envelope = decode(value)
-            payload = open_payload(envelope, keys.epoch(envelope.header.epoch_key_id))
-            yield msgspec.msgpack.encode(payload)
+            if epoch := keys.epoch(envelope.header.epoch_key_id):
+                yield msgspec.msgpack.encode(open_payload(envelope, epoch))
         with suppress(PeerError):
             part = decode_part(value)
-            yield msgspec.msgpack.encode(
-                open_part(part, keys.epoch(part.place.epoch_key_id))
-            )
+            if epoch := keys.epoch(part.place.epoch_key_id):
+                yield msgspec.msgpack.encode(open_part(part, epoch))
 
 
 def with_bases(connection, row):

@@ -16,7 +16,8 @@
     ada, desk can read              the present epoch; else: phone cannot read
 
 Other statements: X enrols; X rotates; X grants Y; X extends Y to 9; X renames Y to Z;
-X splits Y; X overrules Y (with the recovery phrase); X retires Y (with Y's consent).
+X splits Y; X resets (the keys, as before a new member);
+X overrules Y (with the recovery phrase); X retires Y (with Y's consent).
 """
 
 import hashlib
@@ -27,7 +28,7 @@ from functools import cache, partial
 from typing import Final, NamedTuple
 
 import pytest
-from msgspec.structs import asdict
+from msgspec.structs import asdict, replace
 
 from crdt.errors import ConflictError
 from crdt.ids import DeviceId
@@ -45,6 +46,7 @@ from crdt.roster.authoring import (
     remove,
     remove_by_phrase,
     rename,
+    reset_keys,
     rotate,
 )
 from crdt.roster.epochs import seal_epoch_key
@@ -80,6 +82,8 @@ PERSON_KEY: Final = person_keys(ENTROPY).signing_key
 PERSON: Final = PERSON_KEY.public_key
 KEYS: Final[SpaceKeys] = new_space_keys(b"\x07" * 32)
 SPACE: Final = KEYS.space
+
+NO_KEY: Final = epoch_key(bytes(32))
 
 
 @cache
@@ -177,6 +181,8 @@ class World:
                 )
             case "rotates":
                 encoded, author.keys = rotate(roster, identity, keys, self.secret())
+            case "resets":
+                encoded, author.keys = reset_keys(roster, identity, keys, self.secret())
             case "grants":
                 encoded = grant(roster, identity, keys, target.identity.device)
             case "extends":
@@ -194,7 +200,8 @@ class World:
         if verb in {"founds", "enrols"}:
             author.keys = keys
         if verb == "adds":
-            target.keys = None if rest == "relay" else keys
+            given = replace(keys, epochs=roster.open_epochs(keys) or (NO_KEY,))
+            target.keys = None if rest == "relay" else given
             target.hear((*author.heard.values(), statement))
         self.tell(who, statement)
         return statement
@@ -259,7 +266,7 @@ class World:
                 left = {each for each, member in members.items() if member.may_read}
                 epoch = _epoch(new, left - {target.device}, author.roster)
                 return Remove(target.device, last.sequence, last.hash, epoch)
-            case "rotates":
+            case "rotates" | "resets":
                 left = {each for each, member in members.items() if member.may_read}
                 return Rotate(_epoch(new, left, author.roster))
             case "grants":
@@ -299,7 +306,7 @@ class Said(NamedTuple):
 
 STATED: Final = re.compile(
     r"(\w+) (founds|enrols|adds|removes|rotates|grants|extends|renames|splits"
-    r"|retires|overrules)"
+    r"|retires|overrules|resets)"
     r"(?: (\w+))?(?: (?:as|at|to) (\w+))?(?:, refused: (.+))?"
 )
 

@@ -88,7 +88,7 @@ class _Transaction:
         self._keys: set[NodeKey] = set()
         self._items: set[str] = set()
         self._placeholders: dict[str, str] = {}
-        """The keys of the staged files' placeholders, by case-folded name."""
+        """The names of the staged files' placeholders, by their case-folded form."""
 
     def conflicts(self, staged: _Staged) -> bool:
         """Whether a file depends on this transaction's files, and must be staged after

@@ -18,16 +18,18 @@ def _founded_by(house, one):
     return [e for e, founder in house.founders.items() if founder == one.person]
 
 
-def _readable(house, one, space):
-    """Return all that a computer's keys open: its store, and the transfer folder."""
-    values = all_in_home(one.daemon.home, space)
-    if house.has_stick:
-        held = secrets_of(one.daemon.home, space)
-        for record in of_folder(house.route, held.identity):
-            try:
-                values += unpacked(record, held.keys)
-            except AttributeError:
-                continue  # it lacks the key of that epoch
+def _on_stick(house, one, space):
+    held = secrets_of(one.daemon.home, space)
+    return [*of_folder(house.route, held.identity)] if house.has_stick else []
+
+
+def _readable(house, one, space, copied=()):
+    """Return all that a computer's keys open: its store, the transfer folder, and the
+    records that were `copied` from there.
+    """
+    records = [*_on_stick(house, one, space), *copied]
+    keys = secrets_of(one.daemon.home, space).keys
+    values = [*all_in_home(one.daemon.home, space), *unpacked(records, keys)]
     return b"\n".join(values).decode("latin1")
 
 
@@ -49,13 +51,14 @@ def welcome_reader(house, one, _dice):
     cleo = Computer(house.folder, house.new_name("cleo"), house.daemon_class, 0)
     cleo.initialise()
     cleo.turn_on()
+    copied = _on_stick(house, one, space)
     code = invite(one.daemon, space, cleo.name, "reader")
     cleo.run("space", "join", code["code"], "--at", code["endpoint"], "--yes")
     wait_until(lambda: cleo.digests()[-1] in one.digests())
     house.let_arrive(60)
     files = {at: e for at, e in one.files().items() if folder_of(at) == "box1"}
     present = f"{files} {one.items('/v1/conflicts', space)}"
-    found = _readable(house, cleo, space)
+    found = _readable(house, cleo, space, copied)
     past = {*DOSE.findall(found)} - {*DOSE.findall(present)}
     past |= {*_FILE_NAME.findall(found)} - {*_FILE_NAME.findall(str([*files]))}
     nodes = in_space(cleo.daemon, space).get("/v1/nodes", limit=1000)["items"]

@@ -143,8 +143,12 @@ def test_a_card_has_one_encoding() -> None:
 
 
 def test_the_largest_card_just_fits() -> None:
-    """Eight addresses of 255 bytes and the last sequence make the largest."""
-    largest = card("bob", "phone", 2**64 - 1, *["x" * 255] * MAX_ADDRESSES)
+    """The most addresses and sponsors, and the last sequence, make the largest."""
+    me, addresses = who("bob", "phone"), ["x" * 255] * MAX_ADDRESSES
+    sponsors = [bytes(16)] * 99
+    largest = make_card(
+        me.circle, me.author, me.device, 2**64 - 1, addresses, sponsors=sponsors
+    )
 
     assert len(largest.content) == MAX_CARD_BYTES
     verify_card(decode_card(largest.content))

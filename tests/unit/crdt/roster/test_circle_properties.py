@@ -11,8 +11,9 @@ from hypothesis import strategies as st
 from crdt.errors import ConflictError
 from crdt.ids import AuthorKey
 from crdt.keys.crypto import device_id
+from crdt.roster.circle_devices import DeviceRemovals
 from crdt.roster.circle_duties import DutyKind, duties
-from crdt.roster.circle_roster import invitations, present_members, removed_devices
+from crdt.roster.circle_roster import invitations, present_members
 from crdt.roster.roster import Roster
 from crdt.roster.rules import CircleAnchor
 from crdt.roster.statement import Statement
@@ -269,12 +270,13 @@ def test_a_person_removes_only_own_devices(history):
     """Naming another member's device bans it only under the author's own pseudonym."""
     circle = play(history)
     roster = circle.roster()
-    removed = removed_devices(roster)
+    removals = DeviceRemovals(roster)
 
     for name in NAMES:
         key, own = circle.key(name), circle.who(name).device.device
-        assert ((key, own) in removed) == any(
-            each.body == RemoveDevices((own,))
+        assert removals.find(key, own) == removals.find(key, bytes(16), [own])
+        assert bool(removals.find(key, own)) == any(
+            each.body == RemoveDevices((own,), ())
             for each in roster.statements
             if each.author_key == key and each.hash not in roster.void
         )

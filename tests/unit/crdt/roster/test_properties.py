@@ -55,7 +55,7 @@ def histories_of(verbs):
     return st.lists(steps, max_size=14)
 
 
-histories = histories_of((*WITHOUT_PHRASE, "overrules"))
+histories = histories_of((*WITHOUT_PHRASE, "overrules", "resets"))
 
 
 def play(history: list[Step], *, is_honest: bool = False) -> World:
@@ -277,3 +277,28 @@ def test_without_authority_nothing_changes(
         assert forced.hash in after.refused
         assert (after.members, after.epochs) == (before.members, before.epochs)
         assert after.fingerprint == before.fingerprint
+
+
+@given(histories_of(("removes", "retires", "rotates", "grants", "resets", "adds")))
+def test_a_new_member_gets_no_key_from_before(history: list[Step]) -> None:
+    """Not by a grant, nor by an epoch of a device that had not heard of the member."""
+    world = play([], is_honest=True)
+    world.state("ada", "rotates", "")
+    world.together()
+    earlier = {*world.roster().epochs}
+    world.is_apart = True
+    world.state("ada", "resets", "")
+    world.state("ada", "adds", "book")
+    for step in history:
+        world.player(step.who).hear(world.player(step.hears).heard.values())
+        is_twin_added = step.verb == "adds" and step.whom == "twin"
+        if step.who != "twin" and (step.verb != "adds" or is_twin_added):
+            with suppress(ConflictError):
+                world.state(step.who, step.verb, step.whom, step.rest)
+    world.together()
+    for verb in ("rotates", "grants"):
+        with suppress(ConflictError):
+            world.state("phone", verb, "book")
+    world.together()
+
+    assert earlier.isdisjoint(each.id for each in world.player("book").keys.epochs)

@@ -1,6 +1,7 @@
 """Removals that the recovery phrase signs, or to which the device has consented."""
 
 import json
+from functools import partial
 from pathlib import Path
 
 import pytest
@@ -9,7 +10,8 @@ from msgspec.structs import replace
 from crdt.errors import ConflictError
 from crdt.keys.crypto import Domain
 from crdt.roster.authoring import remove
-from crdt.roster.circle_roster import decode_founding, removed_devices
+from crdt.roster.circle_devices import DeviceRemovals
+from crdt.roster.circle_roster import decode_founding
 from crdt.roster.member_devices import MemberDevices
 from crdt.roster.membership import outranking
 from crdt.roster.roster import Roster
@@ -155,6 +157,7 @@ def test_the_golden_removals():
     kinds = [type(each.body).__name__ for each in (*space[-2:], circle[-1])]
     assert kinds == ["RemoveByPhrase", "RemoveWithConsent", "RemoveDevices"]
     assert [each.hex() for each in roster.ranked] == golden["space"]["present"]
-    assert [e.hex() for _, e in removed_devices(of_circle)] == golden["circle"][
-        "removed"
-    ]
+    removed, kept = (bytes.fromhex(golden["circle"][e]) for e in ("removed", "kept"))
+    find = partial(DeviceRemovals(of_circle).find, circle[-1].author_key)
+    assert find(removed) == find(bytes(16), [bytes(16), removed]) == circle[-1].hash
+    assert find(kept, [removed]) is find(bytes(16), [kept, removed]) is None

@@ -35,6 +35,7 @@ class Device:
     lacking: list[WantedFile] = field(default_factory=list)
     epochs: list[EpochKey] = field(default_factory=lambda: EPOCHS)
     owed: list[FileHash] = field(default_factory=list)
+    resets: list[bytes] = field(default_factory=list)
     now_ms: int = 1_800_000_000_000
 
     def __post_init__(self) -> None:
@@ -49,6 +50,7 @@ class Device:
             lambda: (self.epochs[-1], known.get),
             lambda: self.now_ms,
             lambda: OwedFiles(self.owed),
+            resets=lambda: self.resets,
         )
 
     def step(self) -> None:
@@ -209,3 +211,19 @@ def test_owed_files_without_room_are_missing_and_give_way_to_a_request(monkeypat
         each.step()
 
     assert phone.held[file] == b"asked for later"
+
+
+def test_a_new_member_gets_a_file_whose_writer_stays_away() -> None:
+    """An earlier member reads the parts under the former key, and writes them anew."""
+    folder, resets = CarriedFiles(), [EPOCHS[1].id]
+    away = Device(0, folder, epochs=EPOCHS[:1])
+    earlier = Device(1, folder, resets=resets)
+    new = Device(2, folder, epochs=EPOCHS[1:], resets=resets)
+    file = given(away, new, b"a picture of the mill")
+    earlier.lacking = new.lacking
+    away.owed.append(file)
+
+    for each in (away, new, earlier, earlier, new):
+        each.step()
+
+    assert new.held[file] == b"a picture of the mill"

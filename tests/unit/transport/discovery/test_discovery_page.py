@@ -41,8 +41,7 @@ def test_the_limits_are_those_of_the_code() -> None:
         assert f"| {name} | {value} |" in PAGE
     assert f"| nameplate | 1 to {MAX_NAMEPLATE:,} |" in PAGE
     assert f"divided by {SLOT_MS:,}" in PAGE
-    assert MAX_EPOCHS == 4
-    assert "four\nnewest epochs" in PAGE
+    assert f"{MAX_EPOCHS}\nnewest epochs" in PAGE
 
 
 def test_what_is_kept_of_addresses() -> None:
