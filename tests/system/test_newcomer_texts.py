@@ -211,7 +211,7 @@ def test_no_former_name_and_no_replaced_attachment_arrives():
         wait_until(lambda: placeholders(at_ada) == {"Garden", "old/zzzlawyer"})
         put_text(at_bob, "old/zzzlawyer", "by its link\n")
         wait_equal(at_ada, at_bob)
-        run(ada, "export", house.folder / "copy", "--space", space)
+        run(ada, "export", f"{house.folder}/copy/", "--space", space)
         assert (house.folder / "copy/old/zzzlawyer.md").exists()
         put_text(at_ada, "zzzdivorce", "by a program\n")
         wait_until(lambda: (folder / "Plans.md").read_text() == "by a program\n")
