@@ -24,7 +24,7 @@ from crdt.store.sources.departures import (
 )
 from crdt.store.sources.notes_folders import read_agreed, read_notes_folders
 from daemon.notes.folders.in_owner import in_groups
-from daemon.notes.folders.match.moved_files import identities
+from daemon.notes.folders.match.evidence import identities
 from daemon.spaces.moved_conflicts import carry_conflicts
 from daemon.spaces.open_space import RunningSpace
 

@@ -23,13 +23,14 @@ from typing import Final
 import msgspec
 from msgspec.structs import replace
 
+from crdt.graph.moves import PERSONAL
 from crdt.graph.records import SHARED_STATE_KEY
 from crdt.ids import NodeKey
 from crdt.store.sources.notes_folders import IGNORED, BaselineEntry, FileMark
-from daemon.formats.markdown.notes import is_note
 from daemon.notes.folders.apply.applier import PlanApplier
 from daemon.notes.folders.apply.empty_folders import EmptyFolders
 from daemon.notes.folders.apply.followup import Followup
+from daemon.notes.folders.apply.late_saves import LateSaves
 from daemon.notes.folders.baseline import Baseline
 from daemon.notes.folders.disk import ignore_file
 from daemon.notes.folders.disk.errors import (
@@ -41,20 +42,14 @@ from daemon.notes.folders.disk.errors import (
     NoteChangedError,
 )
 from daemon.notes.folders.graph.folder_graph import FolderGraph
+from daemon.notes.folders.graph.former_spaces import enclosing_vault
 from daemon.notes.folders.in_owner import in_groups
 from daemon.notes.folders.kinds.attachments import AttachmentHandler
 from daemon.notes.folders.kinds.editor_files import EditorFileHandler
 from daemon.notes.folders.kinds.file_bytes import FileBytes
 from daemon.notes.folders.kinds.handler import FileHandler
 from daemon.notes.folders.kinds.notes import NoteHandler
-from daemon.notes.folders.match.late_saves import LateSaves
-from daemon.notes.folders.match.moved_files import (
-    MovedFiles,
-    OtherSpaces,
-    enclosing_vault,
-    without_moved_in,
-)
-from daemon.notes.folders.match.renamed_files import RenamedFiles
+from daemon.notes.folders.match.matcher import match
 from daemon.notes.folders.note_paths import SyncKind, item_at
 from daemon.notes.folders.notes_disk import NotesDisk
 from daemon.notes.folders.plan.actions import (
@@ -78,9 +73,11 @@ from daemon.notes.folders.plan.states import (
     Known,
     NodeNow,
     Scanned,
+    Verdicts,
 )
 from daemon.notes.folders.scan.marker_check import MarkerCheck
 from daemon.notes.folders.scan.scanner import FolderScanner
+from daemon.notes.folders.scan.vault_scan import FolderActivity, OtherSpaces, VaultScan
 from daemon.notes.folders.transfers import Submit, Transfers
 from daemon.notes.foreign_files import CONFLICT_COPY, PLACEHOLDER
 from daemon.notes.moving.folder_tree import is_within
@@ -130,16 +127,13 @@ class FolderCycle:
             SyncKind.NOTE: NoteHandler(disk, graph, baseline),
         }
         self._files = FolderScanner(disk, baseline, handlers, transfers, deps.awake_ms)
-        self._renames = RenamedFiles(disk, graph, baseline)
         self._guard = DeletionGuard(baseline, self._files.__contains__)
         self._applier = PlanApplier(disk, graph, baseline, self._nodes, handlers)
         self._writes = self._applier.to_disk
         self._folders = EmptyFolders(disk, graph.folders, baseline)
         self._marker = MarkerCheck(disk, graph)
         self.saves: Final = LateSaves(disk, graph, baseline)
-        self.moved: Final = MovedFiles(
-            disk, baseline, self._renames, deps.others, deps.awake_ms
-        )
+        self.activity: Final = FolderActivity(disk, baseline, deps.awake_ms)
         self._is_begun = self._must_walk = self._are_folders_due = False
         self.is_outside = deps.is_outside()
         self.is_behind, self._may_wait = False, True
@@ -463,12 +457,17 @@ class FolderCycle:
             self._postpone(files, keys)
             return False
 
-        if self._take_replaced(files, keys) or self._take_late_saves(files, keys):
+        neighbours = self._deps.others.neighbours() if self._deps.others else ()
+        vault = VaultScan(self._disk, self._graph, self.activity, neighbours)
+        verdicts = self._match(files, vault)
+        has_left = verdicts.are_displaced and verdicts.crossed
+        if not has_left and self._take_late_saves(files, keys, vault):
             return True
-        known = self._known(files, keys)
+        known = self._known(files, keys, verdicts, vault)
         self.is_outside |= self._deps.is_outside()  # that may be why it is read-only
         if pairing := plan_identities(known, files, keys):
             self._postpone(files, keys)
+            self.activity.record(pairing, {})
             self._queue(
                 self._applier.apply(pairing, files, (), is_read_only=known.is_read_only)
             )
@@ -476,8 +475,6 @@ class FolderCycle:
         actions = plan(known, files, keys)
         if self.is_outside:
             actions = [*filterfalse(_is_for_missing_file, actions)]
-        if not known.is_read_only:
-            actions = self.moved.with_moves(actions, self._nodes, files)
 
         removals = removals_in(actions, known, files)
         for key in self._writes.blocked.keys() & self._nodes.absent.keys():
@@ -516,7 +513,7 @@ class FolderCycle:
         if actions and (self._are_folders_due or self._folders.are_affected(actions)):
             self._sync_folders(actions)
         keys |= self._baseline.keys_at(files)
-        self.moved.record(actions, files)
+        self.activity.record(actions, files)
         leaving = MoveFile, RemoveFile, RemoveNode
         self.saves.note_leaving(e.node for e in actions if isinstance(e, leaving))
         then = self._applier.apply(actions, files, keys, is_read_only=is_read_only)
@@ -524,28 +521,28 @@ class FolderCycle:
         held = (path for path, why in then.left_out.items() if why == ERASED)
         self._erased |= {path: file for path in held if (file := files.get(path))}
 
-    def _take_replaced(self, files: Scanned, keys: set[NodeKey]) -> bool:
-        """Let notes leave for other spaces if new files have their paths. If there are
-        any, queue the `files` and `keys` for the next round, and return True.
-        """
-        notes = {path: file for path, file in files.items() if is_note(path)}
-        actions = [] if self._deps.is_read_only() else self.moved.replaced(notes)
-        if actions:
-            self._postpone(files, keys)
-            self._queue(self._applier.apply(actions, files, (), is_read_only=False))
-        return bool(actions)
+    def _match(self, files: Scanned, vault: VaultScan) -> Verdicts:
+        if self._deps.is_read_only():
+            return Verdicts()
+        is_ignored = self._disk.is_ignored
+        synced = {at: e for at, e in files.items() if e or not is_ignored(at)}
+        return match(self._baseline, synced, vault)
 
-    def _take_late_saves(self, files: Scanned, keys: set[NodeKey]) -> bool:
+    def _take_late_saves(
+        self, files: Scanned, keys: set[NodeKey], vault: VaultScan
+    ) -> bool:
         """Take the saves at former paths of notes. If there are any, queue the
         `files` and `keys` for the next round, and return True.
         """
         others = self._deps.others
-        neighbours = others.neighbours() if others else ()
-        forward = others.forward_save if others and neighbours else None
-        saved = without_moved_in(files, neighbours)
+        forward = others.forward_save if others and vault.has_others else None
+        saved = vault.without_moved_in(files)
         if others is not None:
-            vault = enclosing_vault(self._disk.path, neighbours)
-            self.saves.former.follow(others.readers(), vault)
+            personal = (e for e in vault.neighbours if e.space == PERSONAL)
+            around = enclosing_vault(
+                self._disk.path, {e.path: e.source for e in personal}
+            )
+            self.saves.former.follow(others.readers(), around)
             self.saves.inherit_bases(saved)
         nodes = () if self._deps.is_read_only() else self.saves.take(saved, forward)
         held, self.saves.held = self.saves.held, set()
@@ -634,9 +631,14 @@ class FolderCycle:
         elif mark != entry.file:
             self._graph.intake.unseen_conflicts.add(now.key, mark, new)
 
-    def _known(self, files: Scanned, keys: Collection[NodeKey]) -> Known:
+    def _known(
+        self,
+        files: Scanned,
+        keys: Collection[NodeKey],
+        verdicts: Verdicts,
+        vault: VaultScan,
+    ) -> Known:
         baseline, nodes = self._baseline, self._nodes
-        notes = {path: file for path, file in files.items() if is_note(path)}
         self._accepted = {e for e in self._accepted if e not in baseline.paths}
         new = {
             path: file
@@ -654,9 +656,8 @@ class FolderCycle:
             is_folding=self._files.is_folding,
             is_read_only=self._deps.is_read_only(),
             refused=self._writes.refused,
-            likely=self._renames.likely(notes),
-            displaced=self._renames.displaced(notes),
-            swapped=self._renames.swapped(notes),
+            verdicts=verdicts,
+            visited=vault.visited() if verdicts.renamed else (),
             heirs=self._graph.heirs(nodes.absent) if has_new or new else {},
             erased=erased,
             has=self._disk.has,

@@ -22,9 +22,9 @@ from daemon.notes.folders.in_owner import InOwner
 from daemon.notes.folders.kinds.file_bytes import FileBytes
 from daemon.notes.folders.ledger.ledger import FolderLedger
 from daemon.notes.folders.ledger.ledger_file import LedgerFile
-from daemon.notes.folders.match.moved_files import OtherSpaces
 from daemon.notes.folders.notes_disk import NotesDisk
 from daemon.notes.folders.runner import CycleRunner
+from daemon.notes.folders.scan.vault_scan import OtherSpaces
 from daemon.notes.folders.scan.watching import Watcher
 from daemon.notes.foreign_files import CONFLICT_COPY, is_conflict_copy
 from daemon.notes.links.linker import GetLinker

@@ -62,7 +62,7 @@ if TYPE_CHECKING:
     from daemon.notes.folders.graph.old_copies import BasedFile
     from daemon.notes.folders.kept_folder import KeptFolder
     from daemon.notes.folders.ledger.ledger_file import LedgerFile
-    from daemon.notes.folders.neighbour_folders import ForwardInLoop
+    from daemon.notes.folders.open_spaces import ForwardInLoop
     from daemon.notes.folders.runner import Scan
     from daemon.notes.links.linker import GetLinker
 
@@ -648,7 +648,7 @@ class NotesFolders(RunningPart):
         if used.folder.is_paused:
             return
         from daemon.notes.folders.kept_folder import kept_folder
-        from daemon.notes.folders.neighbour_folders import NeighbourFolders
+        from daemon.notes.folders.open_spaces import OpenSpaces
 
         used.kept = kept_folder(
             used.number,
@@ -659,7 +659,7 @@ class NotesFolders(RunningPart):
             get_linker=self.linker,
             space=self.space,
             is_read_only=self._is_read_only,
-            others=NeighbourFolders(self, self._loop),
+            others=OpenSpaces(self, self._loop),
             ignored=(self._ignore_record(used.folder), self._other_ignore_records),
             find_ledger=partial(self._ledger_file, used.folder),
             rename_source=lambda name: asyncio.run_coroutine_threadsafe(

@@ -106,17 +106,16 @@ class SourceNotes:
         self,
         file: ArchivedFile,
         own: Callable[[NodeKey], Metadata] = lambda _: {},
-        *,
-        is_new: bool = False,
+        key: NodeKey | None = None,
     ) -> TakenNote:
         """Return the commands that import a new or changed note; its path names the
         item.
 
         If the daemon wrote the file itself, they only record its content. `own` returns
-        internal metadata for its node. A file that `is_new` has not synced before.
+        internal metadata for its node. `key` is the node of a file that has synced.
         Raises `InvalidError` if it cannot be a node.
         """
-        return self._take(file, own, is_new=is_new)
+        return self._take(file, own, key)
 
     def said(self, file: ArchivedFile, later: TakenNote | None = None) -> SaidItem:
         """Return the command that records `file` as a note's last imported version, the
@@ -124,7 +123,8 @@ class SourceNotes:
         """
         if later is not None and (stored := self._stored_version(file, later)):
             return stored
-        take, links, *_ = self._take(file, lambda _: {}, later).commands
+        key = None if later is None else later.key
+        take, links, *_ = self._take(file, lambda _: {}, key, later).commands
         return SaidItem(
             source=self.source,
             item=file.path,
@@ -169,9 +169,8 @@ class SourceNotes:
         self,
         file: ArchivedFile,
         own: Callable[[NodeKey], Metadata],
+        key: NodeKey | None,
         other: TakenNote | None = None,
-        *,
-        is_new: bool = False,
     ) -> TakenNote:
         """Return the commands that import a note; `other` is another version of it that
         was just parsed.
@@ -187,7 +186,7 @@ class SourceNotes:
             raise InvalidError("note", detail)
         read = parts([place, *note.commands])
         (item,) = (part for part in read if isinstance(part, ReadItem))
-        key = self._keys.of_item(item, is_edit=not is_new)
+        key = key or self._keys.of_item(item)
         take, _ = taking(self.source, item, key, own(key))
         if other is not None and (other.key, other.pointers) == (key, note.pointers):
             links = other.commands[1]

@@ -49,21 +49,14 @@ class SourceKeys:
         """The node row number of each item in this device's last import, by name."""
         return self._replica.read_store(partial(given_names, source=self.source))
 
-    def of_item(self, item: ReadItem, *, is_edit: bool = False) -> NodeKey:
-        """Return the key of an item's node; a new one gets a free key.
-
-        An item that `is_edit` keeps the node at its path, whatever its text.
-        """
+    def of_item(self, item: ReadItem) -> NodeKey:
+        """Return the key of an item's node; a new one gets a free key."""
         if item.is_exported:
             return key_of(item.node.key)
         if item.name in self.in_other_table:
             self.by_item.setdefault(item.name, self.in_other_table[item.name])
         key = self.by_item.get(item.name)
-        if (
-            key is None
-            or self._is_mixture(key)
-            or (not is_edit and self._is_of_moved_note(key, item))
-        ):
+        if key is None or self._is_mixture(key) or self._is_of_moved_note(key, item):
             is_file = item.is_note or item.node.type == FILE_TYPE
             key = free_key(
                 self.source,

@@ -29,10 +29,10 @@ from daemon.notes.folders.ledger.ledger_file import (
     LedgerFile,
     ledger_path,
 )
-from daemon.notes.folders.match.moved_files import OtherSpaces
 from daemon.notes.folders.notes_disk import NotesDisk
 from daemon.notes.folders.notes_folders import changed_keys
 from daemon.notes.folders.scan.settled_files import EMPTIED_MS
+from daemon.notes.folders.scan.vault_scan import OtherSpaces
 from tests.support.replicas.exchanging import give, running
 from tests.support.replicas.linkers import linker_of
 from tests.support.replicas.replicas import Device

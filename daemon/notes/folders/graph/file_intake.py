@@ -19,7 +19,6 @@ from crdt.graph.commands import (
     AdoptConflicts,
     Executable,
     Pulse,
-    RestoreNode,
     Revive,
     SaidItem,
     SetOrigin,
@@ -258,14 +257,11 @@ class FileIntake:
             owner = notes.keys().get(item, agreed.node)
             if visible_node(replica, owner) is not None:
                 return owner
-            # Several nodes with this item are in the trash. Restore the one that the
-            # file belongs to.
-            self._source.write(replica, commands=[RestoreNode(agreed.node)])
-            if notes.keys().get(item) != agreed.node:
+            if any_node(replica, agreed.node) is None:  # it has expired in the trash
                 agreed = None
         own = partial(self._own, replace(read, agreed=agreed, item=item), replica)
         file = ArchivedFile(item, read.content)
-        taken = notes.take(file, own, is_new=read.agreed is None)
+        taken = notes.take(file, own, agreed.node if agreed else None)
         held = None if agreed is None else self._source.content(replica, agreed)
         save = None if held is None else self._origin_of(replica, read, held)
         base = None if save is None else save.base

@@ -1,7 +1,7 @@
-"""The second stage of a cycle: says which note a changed file is.
+"""The second stage of a cycle: says which note a changed file is, without I/O.
 
-`renamed_files` compares it with the notes of its own folder, and `moved_files` with
-those of other spaces. `late_saves` recognises a save at a path that its note has left.
+`matcher` gives the verdicts, from what `evidence` describes. `former_paths` judges a
+file at a path that a note has left.
 
-Read first: `renamed_files`, then `moved_files`.
+Read first: `matcher`.
 """

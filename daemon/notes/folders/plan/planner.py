@@ -48,9 +48,9 @@ from daemon.notes.folders.plan.actions import (
 )
 from daemon.notes.folders.plan.renames import (
     clashes,
-    file_moved,
-    moved_files,
+    displacements,
     renamed_nodes,
+    renames,
 )
 from daemon.notes.folders.plan.states import (
     Absence,
@@ -69,7 +69,7 @@ def plan(known: Known, files: Scanned, touched: Iterable[NodeKey]) -> list[FileA
     """
     paths = known.baseline.paths
     found = {at: file for at, file in files.items() if file and at not in paths}
-    moved = {} if known.is_read_only else moved_files(known, files, found)
+    moved = known.verdicts.renamed
     concerned = _concerned(known, files, touched)
     planner = _Planner(known, files, moved)
     actions = [each for key in concerned for each in planner.known_file(key)]
@@ -88,8 +88,8 @@ def plan_identities(
     concerned = _concerned(known, files, touched)
     if known.is_read_only:
         return [*renamed_nodes(known, concerned)]
-    if known.displaced:
-        return [file_moved(known, e, at, files) for at, e in known.displaced.items()]
+    if displaced := displacements(known, files):
+        return displaced
     return [*renamed_nodes(known, concerned), *clashes(known.nodes, concerned)]
 
 
@@ -132,7 +132,7 @@ class _Planner:
             if is_moved or (node and self._better_path(node, entry.path) is not None):
                 yield Forget(key)
         elif key in self._moved:
-            yield file_moved(self._known, key, self._moved[key], self._files)
+            yield from renames(self._known, key, self._moved[key], self._files)
         elif file is None and entry.path in self._files:
             yield self._without_file(entry, node)
         elif file is not None and file.digest != entry.digest:
@@ -199,6 +199,11 @@ class _Planner:
                 return RemoveFile(entry.node)
 
     def _without_file(self, entry: BaselineEntry, node: NodeNow | None) -> FileAction:
+        verdicts, key = self._known.verdicts, entry.node
+        if key in verdicts.crossed:
+            return RemoveNode(key, verdicts.crossed[key], verdicts.unread.get(key))
+        if key in verdicts.removed_elsewhere:
+            return Forget(key)  # so its file is written again
         if node is None or entry.file == IGNORED:
             return Forget(entry.node, is_gone=entry.file != IGNORED)
         is_same = node.state == entry.state and (

@@ -1,34 +1,33 @@
-"""Detects moved files and rekeyed nodes."""
+"""Plans for moved files and rekeyed nodes."""
 
-from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
-from itertools import islice
+from collections.abc import Iterable, Iterator
 from posixpath import basename, split
-from typing import Final
 
 from crdt.graph.origin import item_tag, joined_path
 from crdt.ids import NodeKey
-from crdt.store.sources.notes_folders import BaselineEntry
 from daemon.formats.markdown.notes import SUFFIX
 from daemon.notes.folders.note_paths import (
-    SyncKind,
     is_kept_note,
     is_safe_path,
     item_at,
-    kind_at,
     marked_path,
 )
-from daemon.notes.folders.plan.actions import FileMoved, GiveItem, NodeRenamed
+from daemon.notes.folders.plan.actions import (
+    FileAction,
+    FileMoved,
+    Forget,
+    GiveItem,
+    NodeRenamed,
+    RemoveNode,
+    TakeFile,
+)
 from daemon.notes.folders.plan.states import (
     Absence,
-    FileNow,
     FolderNodes,
     Known,
     NodeNow,
     Scanned,
 )
-
-_COMPARED: Final = 100
 
 
 def file_moved(known: Known, key: NodeKey, path: str, files: Scanned) -> FileMoved:
@@ -106,85 +105,24 @@ def clashes(nodes: FolderNodes, touched: Iterable[NodeKey]) -> Iterator[GiveItem
             yield GiveItem(each.key, marked_path(item, each.key), first.key)
 
 
-def moved_files(
-    known: Known, files: Scanned, found: Mapping[str, FileNow]
-) -> dict[NodeKey, str]:
-    """Return the new paths of renamed files: those with unchanged content, and the
-    likely renames in `known`.
-
-    Renames may form chains: a new path can be the former path of another renamed file.
-    They may also form cycles, as when two files swap their names.
-    """
-    entries, keys = known.baseline.entries, known.baseline.paths
-    gone: list[BaselineEntry] = []
-    same = defaultdict[bytes, dict[str, None]](dict)
-    passed_on = defaultdict[bytes, list[str]](list)
-    for path, file in files.items():
-        if kind_at(path) is SyncKind.EDITOR:
-            continue  # its path is its identity
-        if path not in keys:
-            if file is not None:
-                same[file.digest][path] = None
-        elif file is None:
-            gone.append(entries[keys[path]])
-        elif file.digest != entries[keys[path]].digest:
-            passed_on[file.digest].append(path)
-    inodes = {file.mark.inode: path for path, file in found.items()}
-    moved: dict[NodeKey, str] = {}
-    chains: dict[NodeKey, dict[NodeKey, str]] = {}
-    for each in gone:
-        entry, others = each, dict[NodeKey, str]()
-        while not same[entry.digest] and passed_on[entry.digest]:
-            path = others[entry.node] = passed_on[entry.digest].pop()
-            entry = entries[keys[path]]
-        paths = same[entry.digest]
-        if paths:
-            best = _best(entry, paths, inodes)
-            del paths[best]
-            moved |= others
-            moved[entry.node] = best
-        else:
-            chains[entry.node] = others
-    reached = {*moved.values()}
-    for path, key in known.likely.items():
-        if path in found and key not in moved and path not in reached:
-            moved |= chains.get(key, {}) | {key: path}
-    return moved | _swapped(known, passed_on)
+def displacements(known: Known, files: Scanned) -> list[FileAction]:
+    """Return the actions for notes that moved while other files took their paths."""
+    verdicts = known.verdicts
+    if not verdicts.are_displaced:
+        return []
+    return [
+        *(file_moved(known, key, at, files) for key, at in verdicts.renamed.items()),
+        *(RemoveNode(key, to) for key, to in verdicts.crossed.items()),
+    ]
 
 
-def _swapped(
-    known: Known, passed_on: Mapping[bytes, Sequence[str]]
-) -> dict[NodeKey, str]:
-    """Return the new paths of known files that have only taken each other's paths.
-
-    `passed_on` has the paths of changed known files, by their present digests.
-    """
-    entries = (known.baseline.at(e[0]) for e in passed_on.values() if len(e) == 1)
-    targets = {
-        entry.path: paths[0]
-        for entry in filter(None, entries)
-        if len(paths := passed_on.get(entry.digest, ())) == 1
-        if kind_at(paths[0]) is kind_at(entry.path)
-    }
-    edited = {known.baseline.entries[e].path: at for at, e in known.swapped.items()}
-    targets = edited | targets
-    moved: dict[NodeKey, str] = {}
-    for start in [*targets]:
-        chain, path = dict[NodeKey, str](), start
-        while path in targets:
-            key, path = known.baseline.paths[path], targets.pop(path)
-            chain[key] = path
-        if path == start:
-            moved |= chain
-    return moved
-
-
-def _best(
-    entry: BaselineEntry, paths: Collection[str], inodes: Mapping[int, str]
-) -> str:
-    """Pick the likeliest new path of a file among `paths` with identical content."""
-    same_file = inodes.get(entry.file.inode, "")
-    if same_file in paths:
-        return same_file
-    name = entry.path.rpartition("/")[2]
-    return max(islice(paths, _COMPARED), key=lambda e: e.rpartition("/")[2] == name)
+def renames(
+    known: Known, key: NodeKey, path: str, files: Scanned
+) -> Iterator[FileAction]:
+    """Yield the actions for a note whose file has a new path in its folder."""
+    file, has_left = files.get(path), known.nodes.absent.get(key) is Absence.MOVED
+    if has_left and file and file.mark.inode in known.visited:
+        # It is back from another space. As a rename, it would be removed in both.
+        yield from (Forget(key), TakeFile(path, None, item_at(path)))
+    else:
+        yield file_moved(known, key, path, files)

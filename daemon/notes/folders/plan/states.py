@@ -7,6 +7,7 @@ import msgspec
 
 from crdt.graph.file_modes import READABLE
 from crdt.ids import NodeKey
+from crdt.store.sources.departures import Destination
 from crdt.store.sources.notes_folders import FileMark
 from daemon.attachments.described import DescribedFile
 from daemon.notes.folders.baseline import Baseline, KeysByValue
@@ -99,6 +100,21 @@ type Scanned = Mapping[str, FileNow | None]
 """The current state of each path that may have changed; None if there is no file."""
 
 
+class Verdicts(msgspec.Struct, frozen=True):
+    """Where the matcher has found the notes whose files are missing or have changed."""
+
+    renamed: Mapping[NodeKey, str] = {}
+    """Their new paths in this folder."""
+    crossed: Mapping[NodeKey, Destination] = {}
+    """Their files in the folders of other spaces."""
+    unread: Mapping[NodeKey, bytes] = {}
+    """The contents of the crossed notes that were saved since their last sync."""
+    removed_elsewhere: Container[NodeKey] = ()
+    """Notes whose files went to another space, whose sync has deleted them."""
+    are_displaced: bool = False
+    """Whether unlike files have their paths. Those are matched in the next round."""
+
+
 class Known(msgspec.Struct, frozen=True):
     """Everything that a plan knows about a folder, except for the scanned files."""
 
@@ -111,12 +127,9 @@ class Known(msgspec.Struct, frozen=True):
     """Whether the graph is read-only, so that a deleted file is written again."""
     refused: Container[str] = ()
     """Paths that the disk does not allow."""
-    likely: Mapping[str, NodeKey] = {}
-    """Likely renames: new files that have most lines of a note whose file is gone."""
-    displaced: Mapping[str, NodeKey] = {}
-    """New files that have most lines of a note whose path now has another text."""
-    swapped: Mapping[str, NodeKey] = {}
-    """Known files that now have most lines of another known note."""
+    verdicts: Verdicts = msgspec.field(default_factory=Verdicts)
+    visited: Container[int] = ()
+    """The inodes of the files that have just been new in another space."""
     heirs: Mapping[NodeKey, NodeKey] = {}
     """Maps a visible successor to the deleted node that it replaced."""
     erased: Container[str] = ()

@@ -2,11 +2,13 @@
 
 import hashlib
 
+import msgspec
 import pytest
 
 from crdt.store.sources.notes_folders import BaselineEntry, FileMark
 from daemon.attachments.described import DescribedFile
 from daemon.notes.folders.baseline import Baseline
+from daemon.notes.folders.match.matcher import match
 from daemon.notes.folders.plan.planner import plan, plan_identities
 from daemon.notes.folders.plan.states import (
     Absence,
@@ -16,6 +18,7 @@ from daemon.notes.folders.plan.states import (
     NodeNow,
 )
 from daemon.notes.folders.plan.versions import state_of_file
+from tests.support.replicas.memory_vault import MemoryVault
 
 
 def digest(content):
@@ -53,6 +56,9 @@ def planned(ending, baseline, disk, graph, *, ignored="", **more):
     for name, content in (each.split(":") for each in disk.split()):
         files[name + ending] = FileNow(mark(content), digest(content))
     keys = {*known.nodes.visible, *known.nodes.absent}
+    if not known.is_read_only:
+        verdicts = match(known.baseline, files, MemoryVault())
+        known = msgspec.structs.replace(known, verdicts=verdicts)
     actions = plan_identities(known, files, keys) or plan(known, files, keys)
     return ", ".join(shown_action(each).replace(ending, "") for each in actions)
 

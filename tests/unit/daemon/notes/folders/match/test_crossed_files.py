@@ -7,8 +7,8 @@ import pytest
 from msgspec.structs import replace
 
 from crdt.store.sources.departures import read_pending
-from daemon.notes.folders.match.late_saves import KeptSave
-from daemon.notes.folders.match.moved_files import Neighbour
+from daemon.notes.folders.apply.late_saves import KeptSave
+from daemon.notes.folders.scan.vault_scan import Neighbour
 from tests.support.replicas.mirrored import with_folders
 
 
@@ -34,7 +34,7 @@ class OpeningSpace:
 
 
 def neighbour_at(path):
-    return Neighbour(str(path), "id", "family", set, set, set, lambda _: False)
+    return Neighbour(str(path), "id", "family", set)
 
 
 def test_a_missing_file_waits_for_a_space_that_is_opening(tmp_path):
@@ -123,7 +123,7 @@ def test_a_rewritten_file_that_the_other_space_has_read_is_found_at_a_start(
     with with_folders(1) as (laptop,):
         family = laptop.folder.with_name("family")
         family.mkdir()
-        folder = replace(neighbour_at(family), settled=lambda: {"Plan.md"})
+        folder = replace(neighbour_at(family), synced=lambda: {"Plan.md"})
         laptop.others = OpeningSpace(folder, is_open=True)
         laptop.begin()
         laptop.write("Plan.md", plan)

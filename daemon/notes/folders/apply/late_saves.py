@@ -1,4 +1,4 @@
-"""Recognises a note that an editor has saved at a path which the note has left.
+"""Takes a file that an editor has saved at a path which its note has left.
 
 Rule: such a file is an edit of that note. So it neither doubles a renamed note, nor
 replaces the one that has the path now, nor shares again what has left a shared folder.
@@ -39,16 +39,20 @@ from daemon.notes.folders.graph.former_files import (
     former_holders,
     last_contents,
 )
+from daemon.notes.folders.graph.former_spaces import FormerNote, FormerSpaces
 from daemon.notes.folders.graph.old_copies import based_file
 from daemon.notes.folders.graph.save_base import common_lines
 from daemon.notes.folders.graph.stale_saves import LATE_MS
-from daemon.notes.folders.match.former_spaces import FormerNote, FormerSpaces
+from daemon.notes.folders.match.former_paths import (
+    is_late_save,
+    is_of_former_note,
+    is_save_of,
+    resembles,
+    resembles_any,
+)
 from daemon.notes.folders.note_paths import item_at, marked_path
 from daemon.notes.folders.notes_disk import NotesDisk
 from daemon.notes.folders.plan.states import Scanned
-from daemon.notes.imports.renames import BY_LINES, own_text
-
-_SAME_NOTE: Final = replace(BY_LINES, of=max)
 
 
 class KeptSave(Enum):
@@ -178,7 +182,7 @@ class LateSaves:
             content
             for path in paths
             for content, _ in self.former.overwritten(path, since_ms)
-            if _resembles_any(content, versions)
+            if resembles_any(content, versions)
         ]
         return [*versions, *(each for each in reversed(older) if each not in versions)]
 
@@ -191,10 +195,10 @@ class LateSaves:
         if is_renamed or (heir and heir.node != there.node):
             return []
         saved = self._content(there.path)
-        if _resembles(saved, self._graph.contents([there])[there.node]):
+        if resembles(saved, self._graph.contents([there])[there.node]):
             return []
         own = self._versions(there.node) if heir else ()  # it may be the very note
-        if _resembles_any(saved, own) or not _resembles_any(saved, note.contents()):
+        if resembles_any(saved, own) or not resembles_any(saved, note.contents()):
             return []
         self._renamed[there.path] = note.key, note.time_ms  # for its next saves
         return self._move_aside(note.key, there, saved)
@@ -216,15 +220,10 @@ class LateSaves:
             return []  # it is the other note's own file
         versions = self._versions(key, entry.path, path)
         held = graph.contents([there])[there.node] if there else b""
-        if there and _resembles(own, held):
+        if there and resembles(own, held):
             return []  # the two notes have swapped their names back
-        # An unchanged text may be a copy that was made on purpose.
-        is_copy = saved in versions and there is None and path not in self._forwarded
-        # A repeated save has no new line, and must not replace the other note either.
-        is_save = _is_save_of(saved, versions) or (
-            (there or path in self._forwarded) and _resembles_any(saved, versions)
-        )
-        if is_copy or not is_save or _resembles(saved, held):
+        other, is_repeated = held if there else None, path in self._forwarded
+        if not is_late_save(saved, versions, other=other, is_repeated=is_repeated):
             return []
         if there is None and self._waits(path):
             return []
@@ -250,7 +249,7 @@ class LateSaves:
         """Call `_move_aside` if a save is of the note `key`, not of that `there`."""
         versions = self._graph.read(partial(last_contents, key=key))
         held = self._graph.contents([there])[there.node]
-        if _resembles(saved, held) or not _resembles_any(saved, versions):
+        if not is_of_former_note(saved, versions, held):
             return []
         return self._move_aside(key, there, saved)
 
@@ -286,7 +285,7 @@ class LateSaves:
                 continue
             saved = self._content(path)
             versions = self._versions(node.key, path)
-            if node.key in self._baseline.entries or not _is_save_of(saved, versions):
+            if node.key in self._baseline.entries or not is_save_of(saved, versions):
                 continue
             if self._waits(path):
                 continue
@@ -333,25 +332,3 @@ class LateSaves:
     def _remove(self, path: str, saved: bytes) -> None:
         with suppress(NoteChangedError):  # the next round takes the new save
             self._disk.remove(path, content_digest(saved))
-
-
-def _is_save_of(saved: bytes, versions: Sequence[bytes]) -> bool:
-    """Whether a file is a note's last version, edited or not.
-
-    Any other one without a new line is more likely the next note from its template.
-    """
-    new, *old = ({*_own(each).splitlines()} for each in (saved, *versions))
-    is_old = [new] != old[:1] and not new.difference(*old)
-    return bool(versions) and _resembles(saved, versions[0]) and not is_old
-
-
-def _resembles(one: bytes, other: bytes) -> bool:
-    return _SAME_NOTE.holds(_own(one), _own(other))
-
-
-def _resembles_any(content: bytes, versions: Iterable[bytes]) -> bool:
-    return any(_resembles(content, each) for each in versions)
-
-
-def _own(content: bytes) -> str:
-    return own_text(content.decode(errors="replace"), frozenset())

@@ -11,11 +11,11 @@ from crdt.graph.moves import PERSONAL
 from crdt.graph.records import Node
 from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import NotesFolder
+from daemon.notes.folders.apply.late_saves import KeptSave, SaveOutcome
 from daemon.notes.folders.graph.twins import baseline_of
 from daemon.notes.folders.in_owner import InOwner
 from daemon.notes.folders.kept_folder import KeptFolder
-from daemon.notes.folders.match.late_saves import KeptSave, SaveOutcome
-from daemon.notes.folders.match.moved_files import Neighbour
+from daemon.notes.folders.scan.vault_scan import Neighbour
 from fractality_client.messages import Message
 
 _CLOSED: Final = Message("space.store_failed", "Its store has failed.")
@@ -42,7 +42,7 @@ class _SpaceFolders(Protocol):
     def in_owner[Answer](self, task: Callable[[Replica], Answer]) -> Answer: ...
 
 
-class NeighbourFolders:
+class OpenSpaces:
     """The `OtherSpaces` of one space's folders."""
 
     def __init__(self, own: _SpaceFolders, loop: asyncio.AbstractEventLoop) -> None:
@@ -57,10 +57,8 @@ class NeighbourFolders:
                 folder.path,
                 space.space or PERSONAL,
                 folder.source,
-                partial(_settled, space, folder.path, kept),
-                kept.cycle.moved.new_inodes.all if kept else tuple,
-                kept.cycle.moved.removed.all if kept else tuple,
-                kept.cycle.baseline.has_file if kept else lambda _: False,
+                partial(_synced, space, folder.path),
+                kept.cycle.activity if kept else None,
             )
             for space in self._own.other_spaces()
             for folder, kept in space.running()
@@ -89,10 +87,8 @@ def _closing() -> Iterator[None]:
         raise StoreError(_CLOSED) from error
 
 
-def _settled(space: _SpaceFolders, path: str, kept: KeptFolder | None) -> set[str]:
-    entries = _in_owner(space, partial(baseline_of, folder=path))
-    arrivals = kept.cycle.moved.arrivals.all() if kept else set()
-    return {each.path for each in entries} - arrivals
+def _synced(space: _SpaceFolders, path: str) -> set[str]:
+    return {each.path for each in _in_owner(space, partial(baseline_of, folder=path))}
 
 
 def _in_owner[Answer](

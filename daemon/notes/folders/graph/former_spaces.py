@@ -6,6 +6,7 @@ has other readers, so it is read when needed instead of being copied.
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import partial
+from pathlib import Path
 from posixpath import join
 from typing import Final
 
@@ -38,6 +39,14 @@ class EnclosingVault(msgspec.Struct, frozen=True):
     source: str
     folder: str
     """The shared folder's item in it."""
+
+
+def enclosing_vault(folder: Path, sources: Mapping[str, str]) -> EnclosingVault | None:
+    """Return the vault around a folder; `sources` are those of the vaults, by path."""
+    for path, source in sources.items():
+        if folder.is_relative_to(path):
+            return EnclosingVault(source, item_at(folder.relative_to(path).as_posix()))
+    return None
 
 
 class FormerNote(msgspec.Struct, frozen=True):

@@ -1,0 +1,188 @@
+"""Reads for the matcher what a cycle has not scanned: texts, and other folders."""
+
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from contextlib import suppress
+from pathlib import Path
+from typing import Final, Protocol
+
+import msgspec
+
+from crdt.errors import StoreError
+from crdt.graph.records import Node
+from crdt.ids import NodeKey
+from crdt.store.sources.notes_folders import BaselineEntry, FileMark
+from daemon.formats.markdown.notes import MAX_NOTE_BYTES
+from daemon.notes.folders.apply.late_saves import SaveOutcome
+from daemon.notes.folders.baseline import Baseline
+from daemon.notes.folders.graph.folder_graph import FolderGraph
+from daemon.notes.folders.in_owner import InOwner
+from daemon.notes.folders.match.evidence import OtherFolder
+from daemon.notes.folders.note_paths import is_synced
+from daemon.notes.folders.notes_disk import NotesDisk, disk_at
+from daemon.notes.folders.plan.actions import (
+    FileAction,
+    RemoveFile,
+    RemoveNode,
+    TakeFile,
+)
+from daemon.notes.folders.plan.states import Scanned
+from daemon.sync.store_and_forward.disk import FolderFaultError
+
+_RECENT_MS: Final = 60_000
+
+
+class _Recent[Value]:
+    """The values that were added within the last minute."""
+
+    def __init__(self, awake_ms: Callable[[], int]) -> None:
+        self._awake_ms = awake_ms
+        self._batches: list[tuple[int, list[Value]]] = []
+
+    def add(self, values: Iterable[Value]) -> None:
+        new = [*values]
+        self._batches = self._recent() + [(self._awake_ms(), new)] * bool(new)
+
+    def all(self) -> set[Value]:
+        """Return them. Any thread may call it."""
+        return {each for _, values in self._recent() for each in values}
+
+    def _recent(self) -> list[tuple[int, list[Value]]]:
+        since_ms = self._awake_ms() - _RECENT_MS
+        return [each for each in self._batches if each[0] > since_ms]
+
+
+class FolderActivity:
+    """What a cycle has just done. The cycle of a move's other half may be slower."""
+
+    def __init__(
+        self, disk: NotesDisk, baseline: Baseline, awake_ms: Callable[[], int]
+    ) -> None:
+        self._disk, self._awake_ms, self._began_ms = disk, awake_ms, awake_ms()
+        self.baseline: Final = baseline
+        self.arrivals: Final = _Recent[str](awake_ms)
+        """The paths of the new files that it has read."""
+        self.new_inodes: Final = _Recent[int](awake_ms)
+        self.removed: Final = _Recent[FileMark](awake_ms)
+        self.successors: Final = _Recent[tuple[str, str]](awake_ms)
+        """The source and item of each file that it has found in another space."""
+
+    @property
+    def has_just_started(self) -> bool:
+        return self._awake_ms() < self._began_ms + _RECENT_MS
+
+    def record(self, actions: Sequence[FileAction], files: Scanned) -> None:
+        """Record `actions` on the scanned `files`, before they are applied."""
+        self.arrivals.add(
+            e.path for e in actions if isinstance(e, TakeFile) and e.node is None
+        )
+        new = (e for at, e in files.items() if e and at not in self.baseline.paths)
+        self.new_inodes.add(each.mark.inode for each in new if each.mark.inode)
+        entries = self.baseline.entries
+        gone = (entries[e.node].path for e in actions if isinstance(e, RemoveFile))
+        self.removed.add(filter(None, map(self._disk.mark, gone)))
+        found = (each.moved_to for each in actions if isinstance(each, RemoveNode))
+        self.successors.add((each.source, each.item) for each in found if each)
+
+
+class Neighbour(msgspec.Struct, frozen=True):
+    """A notes folder of another space on this device."""
+
+    path: str
+    space: str
+    source: str
+    synced: Callable[[], set[str]]
+    """Returns the paths in its stored baseline. May raise `StoreError`."""
+    activity: FolderActivity | None = None
+    """None while it is paused."""
+
+
+class OtherSpaces(Protocol):
+    """The person's other spaces, to which files can move. All methods block."""
+
+    def are_settled(self) -> bool:
+        """Whether no space is opening or closing, so that all neighbours are known."""
+
+    def neighbours(self) -> Sequence[Neighbour]:
+        """Return the notes folders of the other spaces on this device."""
+
+    def readers(self) -> Mapping[str, InOwner]:
+        """Return the other spaces by name, also those without a folder."""
+
+    def forward_save(
+        self, node: Node, versions: Sequence[bytes], saved: bytes
+    ) -> SaveOutcome:
+        """Decide on bytes that were `saved` at the former path of a moved `node`.
+
+        `versions` are the contents that its file had, the newest first; none if the
+        base of the save is unknown.
+        """
+
+
+class VaultScan:
+    """The `Vault` for one round of a cycle. All methods block."""
+
+    def __init__(
+        self,
+        disk: NotesDisk,
+        graph: FolderGraph,
+        activity: FolderActivity,
+        neighbours: Sequence[Neighbour],
+    ) -> None:
+        self._disk, self._graph, self._activity = disk, graph, activity
+        self.neighbours: Final = neighbours
+        self.has_others: Final = bool(neighbours)
+        self.has_just_started: Final = activity.has_just_started
+        self._folders: list[OtherFolder] | None = None
+
+    def other_folders(self) -> Sequence[OtherFolder]:
+        if self._folders is None:
+            self._folders = []
+            for each in self.neighbours:
+                with suppress(FolderFaultError):
+                    self._folders.append(self._scanned(each))
+        return self._folders
+
+    def synced(self, entries: Sequence[BaselineEntry]) -> Mapping[NodeKey, bytes]:
+        return self._graph.contents(entries)
+
+    def contents(
+        self, paths: Iterable[str], folder: OtherFolder | None = None
+    ) -> Mapping[str, bytes]:
+        if folder is None:
+            return self._disk.contents(paths, MAX_NOTE_BYTES)
+        with suppress(FolderFaultError):
+            return disk_at(Path(folder.path)).contents(paths, MAX_NOTE_BYTES)
+        return {}
+
+    def visited(self) -> set[int]:
+        """Return the inodes of the files that have just been new in another space."""
+        active = filter(None, (each.activity for each in self.neighbours))
+        return {inode for each in active for inode in each.new_inodes.all()}
+
+    def without_moved_in(self, files: Scanned) -> Scanned:
+        """Return the `files` that exist, except those that another space has synced:
+        such a file is no editor's save of a note here.
+        """
+        others = [e.activity.baseline for e in self.neighbours if e.activity]
+        return {
+            path: file
+            for path, file in files.items()
+            if file and not any(each.has_file(file.mark) for each in others)
+        }
+
+    def _scanned(self, folder: Neighbour) -> OtherFolder:
+        marks, activity = disk_at(Path(folder.path)).scan(is_synced), folder.activity
+        new = set[str]()
+        with suppress(StoreError):  # its space is closing
+            settled = folder.synced() - (activity.arrivals.all() if activity else set())
+            new = marks.keys() - settled
+        found = self._activity.successors.all()
+        return OtherFolder(
+            folder.path,
+            folder.space,
+            folder.source,
+            marks,
+            new,
+            claimed={item for source, item in found if source == folder.source},
+            removed=activity.removed.all() if activity else (),
+        )
