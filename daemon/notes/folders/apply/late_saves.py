@@ -122,18 +122,22 @@ class LateSaves:
         known = self._baseline.paths
         saved = [path for path, file in files.items() if file and is_note(path)]
         changed = self._changed(files)
-        holders = [*self.former.holders(changed)]
-        self._recall_paths(changed, holders)
+        new = {item_at(path): path for path in saved if path not in known}
+        holders = self.former.holders(changed)
+        for there in changed:
+            self._recall_path(there.path, there.item, there.node, holders[there.node])
+        for item, path in new.items():
+            self._recall_path(path, item, None, self.former.in_vault(item))
         keys = {
             key
             for path in saved
             if path in self._renamed
             for key in self._take_renamed(path)
         }
-        for there, note in holders:
-            if there.node not in keys:
-                keys.update(self._take_former(there, note))
-        new = {item_at(path): path for path in saved if path not in known}
+        for there in changed:
+            for note in holders[there.node]:
+                if there.node not in keys:
+                    keys.update(self._take_former(there, note))
         return keys or (self._take_moved(new, forward) if new and forward else keys)
 
     def inherit_bases(self, files: Scanned) -> None:
@@ -154,22 +158,19 @@ class LateSaves:
             if entry.file != UNMARKED  # else it is inferred, and the file may be older
         ]
 
-    def _recall_paths(
-        self,
-        entries: Iterable[BaselineEntry],
-        holders: Iterable[tuple[BaselineEntry, FormerNote]],
+    def _recall_path(
+        self, path: str, item: str, own: NodeKey | None, notes: Iterable[FormerNote]
     ) -> None:
-        """Record which notes left the paths of `entries` before the start, or in
-        another space.
+        """Record which note, other than its `own`, left a path before the start. It may
+        have done so as one of the `notes` of another space.
         """
-        for there in entries:
-            for key, time_ms in self._recalled.get(item_tag(there.item), ()):
-                if key != there.node:
-                    self._renamed.setdefault(there.path, (key, time_ms))
-        for there, note in holders:
+        for key, time_ms in self._recalled.get(item_tag(item), ()):
+            if key != own:
+                self._renamed.setdefault(path, (key, time_ms))
+        for note in notes:
             entry = note.item and self._baseline.at(note.item)
-            if entry and entry.node != there.node:
-                self._renamed.setdefault(there.path, (entry.node, note.time_ms))
+            if entry and entry.node != own:
+                self._renamed.setdefault(path, (entry.node, note.time_ms))
 
     def _versions(self, key: NodeKey, *paths: str) -> list[bytes]:
         """Return a note's `last_contents`, and then those from before its folder was

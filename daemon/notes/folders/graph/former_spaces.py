@@ -4,7 +4,7 @@ An editor may still hold their texts from there, under their former paths. That 
 has other readers, so it is read when needed instead of being copied.
 """
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from functools import partial
 from pathlib import Path
 from posixpath import join
@@ -13,9 +13,10 @@ from typing import Final
 import msgspec
 
 from crdt.graph.ancestry import Ancestry, ancestry_of
+from crdt.graph.folder_records import UnshareRecord, decode_unshare_records
 from crdt.graph.moves import PERSONAL
 from crdt.graph.origin import item_in, item_tag, origin_of
-from crdt.graph.records import Node
+from crdt.graph.records import SHARED_STATE_KEY, Node
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import any_node
 from crdt.replica.replica import Replica
@@ -86,31 +87,53 @@ class FormerSpaces:
         return self._readers[PERSONAL](partial(read, since_ms=since_ms))
 
     def erased(self, new: Mapping[str, FileMark]) -> set[str]:
-        """Return the `new` files of a shared folder that may be old copies of erased
-        personal notes.
+        """Return the `new` files that may be old copies of notes that were erased in
+        their folder's former space.
         """
-        if (vault := self.vault) is None:
-            return set()
-        is_old = partial(may_be_erased, source=vault.source, added_ms=0)
+        if (vault := self.vault) is not None:
+            items = {path: join(vault.folder, path) for path in new}
+            return self._erased_in(PERSONAL, vault.source, items, new)
+        found = set[str]()
+        for each in self._graph.read(_unshared) if self._readers and new else ():
+            if each.vault == self._graph.source and each.space in self._readers:
+                start = f"{each.path}/"
+                items = {e: e.removeprefix(start) for e in new if e.startswith(start)}
+                found |= self._erased_in(each.space, each.source, items, new)
+        return found
+
+    def _erased_in(
+        self,
+        space: str,
+        source: str,
+        items: Mapping[str, str],
+        marks: Mapping[str, FileMark],
+    ) -> set[str]:
+        """`items` are the paths that files had in the `space`, by their paths here."""
+        is_old = partial(may_be_erased, source=source, added_ms=0)
 
         def find(paths: Sequence[str], replica: Replica) -> list[str]:
-            return [e for e in paths if is_old(replica, join(vault.folder, e), new[e])]
+            return [each for each in paths if is_old(replica, items[each], marks[each])]
 
-        read, groups = self._readers[PERSONAL], in_groups([*new], 1_000)
+        read, groups = self._readers[space], in_groups([*items], 1_000)
         return {path for each in groups for path in read(partial(find, each))}
+
+    def in_vault(self, item: str) -> list[FormerNote]:
+        """Return the personal notes that had a path of this shared folder."""
+        if self.vault is None:
+            return []
+        start = f"{self.vault.folder}/"
+        nodes = self._nodes(PERSONAL, self.vault.source, start + item)
+        return [self._note(PERSONAL, each, start) for each in nodes]
 
     def holders(
         self, entries: Sequence[BaselineEntry]
-    ) -> Iterator[tuple[BaselineEntry, FormerNote]]:
-        """Yield each entry with the notes that had its path in the former space."""
-        if self.vault is not None:
-            start = f"{self.vault.folder}/"
-            for each in entries:
-                nodes = self._nodes(PERSONAL, self.vault.source, start + each.item)
-                yield from ((each, self._note(PERSONAL, e, start)) for e in nodes)
-        elif self._readers and entries:
+    ) -> dict[NodeKey, list[FormerNote]]:
+        """Return the notes that had each entry's path in the former space, by node."""
+        found = {each.node: self.in_vault(each.item) for each in entries}
+        if self.vault is None and self._readers and entries:
             for each, ancestry in self._graph.read(partial(_ancestries, entries)):
-                yield from ((each, e) for e in self._before_unsharing(ancestry))
+                found[each.node] = self._before_unsharing(ancestry)
+        return found
 
     def _before_unsharing(self, ancestry: Ancestry) -> list[FormerNote]:
         """Return the notes that left the space from an unshared note's last path.
@@ -152,3 +175,8 @@ def _ancestries(
         for each in entries
         if (node := any_node(replica, each.node)) and (ancestry := ancestry_of(node))
     ]
+
+
+def _unshared(replica: Replica) -> list[UnshareRecord]:
+    state = any_node(replica, SHARED_STATE_KEY)
+    return decode_unshare_records(state.metadata) if state else []
