@@ -5,6 +5,9 @@ envelope was deleted, or never made: see `crdt.envelope_log.outbox`. Or it is wi
 see `crdt.store.newcomers`.
 """
 
+from collections.abc import Container
+
+from crdt.envelopes.envelope import decode
 from crdt.ids import DeviceId
 from crdt.store.database import Database, StoreReader
 from crdt.store.devices import OWN_DEVICE
@@ -20,17 +23,23 @@ class EnvelopeReader(StoreReader):
         super().__init__(database)
         self._own_device = own_device
 
-    def after(self, device: DeviceId, sequence: int, max_bytes: int) -> list[bytes]:
+    def after(
+        self,
+        device: DeviceId,
+        sequence: int,
+        max_bytes: int,
+        readable: Container[bytes] = (),
+    ) -> list[bytes]:
         """Return the envelopes that follow number `sequence`, in order.
 
         Returns at least one if there is any, and no more than fit into `max_bytes`.
-        Returns none if the next envelope is not stored, or is withheld.
+        Returns none if the next envelope is not stored, or is withheld. `readable` are
+        the ids of the closed epochs whose envelopes the receiver may have.
         """
         found: list[bytes] = []
         size = 0
         with store_errors():
-            if sequence < read_withheld(self._connection).vector.get(device, 0):
-                return found
+            withheld = read_withheld(self._connection).vector.get(device, 0)
             for number, encoded in self._connection.execute(
                 "SELECT sequence, bytes FROM envelope WHERE device = ? AND sequence > ?"
                 " ORDER BY sequence",
@@ -39,6 +48,11 @@ class EnvelopeReader(StoreReader):
                 size += len(encoded)
                 is_next = number == sequence + len(found) + 1
                 if not is_next or (found and size > max_bytes):
+                    break
+                if (
+                    number <= withheld
+                    and decode(encoded).header.epoch_key_id not in readable
+                ):
                     break
                 found.append(encoded)
         return found

@@ -320,9 +320,10 @@ class EnvelopeValidator(msgspec.Struct, eq=False):
         verify(envelope, member.public_key)
         epoch = self.keys.epoch(header.epoch_key_id)
         if epoch is None:
-            return RejectedEnvelope(
-                header.device, header.sequence, EnvelopeFault.NO_KEY
-            )
+            # No key of a closed epoch will come, but a checkpoint that fills the gap.
+            is_closed = header.epoch_key_id in self.roster.closed
+            fault = EnvelopeFault.GAP if is_closed else EnvelopeFault.NO_KEY
+            return RejectedEnvelope(header.device, header.sequence, fault)
         payload = open_payload(envelope, epoch)
         lacking = self._lacking(payload.past)
         if lacking is not None:

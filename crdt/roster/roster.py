@@ -19,6 +19,7 @@ from crdt.roster.epochs import (
     EpochRecord,
     closed_epochs,
     epoch_records,
+    key_holders,
     key_resets,
     present_epoch,
     unlock_keys,
@@ -275,6 +276,22 @@ class Roster:
     def open_epochs(self, keys: SpaceKeys | CircleKeys) -> tuple[EpochKey, ...]:
         """Return the epoch keys that this device may give to another one."""
         return tuple(each for each in keys.epochs if each.id not in self.closed)
+
+    def closed_epochs_of(self, device: DeviceId) -> frozenset[bytes]:
+        """Return the ids of the closed epochs whose keys a device has from before."""
+        if not self.closed or device not in self.ranked:
+            return frozenset()
+        history = self._history
+        pasts = [
+            history.past[at] for at, each in history.added.items() if each == device
+        ]
+        resets = key_resets(history).values()
+        before = [at for at in resets if any(past >> at & 1 for past in pasts)]
+        return frozenset(
+            each
+            for each in self.closed - closed_epochs(history, before)
+            if device in key_holders(history, self.epochs[each]).certain
+        )
 
     def unlock_epochs[HeldKeys: (SpaceKeys, CircleKeys)](
         self, identity: Identity, keys: HeldKeys, before: Self | None = None

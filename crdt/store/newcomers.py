@@ -2,8 +2,8 @@
 
 Envelopes hold every edit, also of what was removed since; a checkpoint holds only the
 present state. Rule: once a device knows of a new member, it gives the envelopes that it
-had until then to nobody, nor those of earlier epochs that arrive later. The member
-lacks their keys, and needs a checkpoint in their place.
+had until then only to devices that have their keys, as it does those of earlier epochs
+that arrive later. The member, relays and transfer folders get a checkpoint instead.
 """
 
 from typing import Final

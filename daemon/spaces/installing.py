@@ -8,6 +8,8 @@ import secrets
 from pathlib import Path
 from typing import Any, Final
 
+from msgspec.structs import replace
+
 from crdt.errors import ConflictError
 from crdt.ids import DeviceId, format_id
 from crdt.keys.identity import Identity
@@ -85,6 +87,9 @@ async def install_device(
             ).close()
             with store_errors(), database.writer:
                 write_contacts(database.writer, made, now_ms)
-            replace_device(database, former.identity.device, new)
+            epochs = tuple(dict.fromkeys((*former.keys.epochs, *new.keys.epochs)))
+            keys = replace(new.keys, epochs=epochs)  # nobody gives closed ones again
+            kept = Membership.of(held.identity, keys, made.statements, new.roster)
+            replace_device(database, former.identity.device, kept)
 
     return await spaces.reopen(space, change)

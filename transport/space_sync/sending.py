@@ -226,14 +226,9 @@ class Sender:
         return [*outgoing.send_waiting(self.sent_bytes), *outgoing.next_load()]
 
     def _retry(self, now_ms: int) -> None:
-        """Unblock the devices that have been blocked by a gap for `RETRY_MS`.
-
-        A relay does so after a missing key too: a checkpoint may have replaced the
-        envelopes from before a new member.
-        """
+        """Unblock the devices that have been blocked by a gap for `RETRY_MS`."""
         for device, refusal in list(self.blocked.items()):
-            is_replaceable = self._forwards_at_once and refusal is RefusalCode.NO_KEY
-            if refusal is not RefusalCode.GAP and not is_replaceable:
+            if refusal is not RefusalCode.GAP:
                 continue
             if self._retry_at_ms.setdefault(device, now_ms + RETRY_MS) <= now_ms:
                 del self._retry_at_ms[device], self.blocked[device]

@@ -259,9 +259,7 @@ class Sessions:
             case Conditioned():
                 self._expect_backlog(peer)
             case NotAccepted(device, refusal=refusal, is_here=True):
-                # A new member lacks earlier keys for good, and gets a checkpoint.
-                is_keyless = refusal is RefusalCode.NO_KEY
-                self._view.lacks_key |= is_keyless and not self._view.is_relay(peer)
+                self._view.lacks_key |= refusal is RefusalCode.NO_KEY
                 is_held = device in self._view.holding.held_deletions
                 cause = "it deletes many nodes" if is_held else refusal.name.lower()
                 logger.warning("rejected an envelope: %s", cause)

@@ -157,8 +157,9 @@ class ReplicaOfPeer(msgspec.Struct, frozen=True):
 
     async def load(self, device: DeviceId, after: int, max_bytes: int) -> list[bytes]:
         """Return a device's envelopes after number `after`; none if they are pruned."""
+        readable = self.owner.replica.roster.closed_epochs_of(self.peer)
         return await self._in_thread(
-            lambda: self.envelopes.after(device, after, max_bytes)
+            lambda: self.envelopes.after(device, after, max_bytes, readable)
         )
 
     async def keep_statements(self, statements: Sequence[bytes]) -> RosterState:

@@ -302,3 +302,10 @@ def test_a_new_member_gets_no_key_from_before(history: list[Step]) -> None:
     world.together()
 
     assert earlier.isdisjoint(each.id for each in world.player("book").keys.epochs)
+    roster = world.roster()
+    for name in {*NAMES} & world.players.keys():
+        if (player := world.player(name)).keys is not None:
+            held = {each.id for each in player.keys.epochs}
+            assert roster.closed_epochs_of(device(name).device) <= held, name
+    if (desk := device("desk").device) in roster.ranked:
+        assert roster.closed_epochs_of(desk) >= earlier & roster.closed
