@@ -68,9 +68,14 @@ def content_of(line: str) -> LineContent:
     if len(line) > _MAX_CHARACTERS:
         return LineContent((line.strip(),))
     marker, key = _MARKER.match(line), _KEY.match(line)
-    start, checkbox = (marker.end(), marker[5]) if marker else (0, None)
-    words = tuple(sorted(_word().findall(line[start:].casefold())))
+    words, checkbox = tuple(sorted(words_in(line))), marker and marker[5]
     return LineContent(words, checkbox or "", key[0].strip() if key else "")
+
+
+def words_in(line: str) -> list[str]:
+    """Return a line's words in their order, in lower case."""
+    marker = _MARKER.match(line)
+    return _word().findall(line[marker.end() if marker else 0 :].casefold())
 
 
 def read_lines(text: str, read: Callable[[str], LineContent]) -> list[CheckedLine]:

@@ -9,9 +9,11 @@ A line of the result is doubtful unless all of this holds:
 3. It occurs no more often than the two sides wrote it. If it may be an edit on one side
    and an addition on the other, it occurs only once below its parent.
 4. If it is a label, it has the repeated lines below it that both sides kept.
+5. If it joins two edits, each of its words keeps a neighbour that it has on a side.
+6. No line beside it differs from it only in one value, unless a version had two such.
 
 Lines are compared by their words, so indentation, bullets and padding may differ. Front
-matter is left to `front_merge`. This file and the two that it imports use nothing of
+matter is left to `front_merge`. This file and the three that it imports use nothing of
 the merge, not even its parser: a shared mistake would go unnoticed.
 """
 
@@ -29,6 +31,7 @@ from crdt.merging.checked_lines import (
     read_lines,
 )
 from crdt.merging.checked_places import Labels, LinePlace, Regrouping, line_places
+from crdt.merging.checked_words import rival_values, shuffled_lines
 
 _SAME_SHARE: Final = 0.75
 _LONG_LINE_WORDS: Final = 12
@@ -78,6 +81,7 @@ def doubtful_lines(
     misplaced = _mislabelled(versions, repeated) | _misplaced_cells(
         base, one, two, merged
     )
+    misplaced |= shuffled_lines(merged, one, two, _unwritten(result, counts))
     groups = defaultdict[LineContent, list[int]](list)
     shown = set[LineContent]()
     for line, (parent, name) in zip(result, found, strict=True):
@@ -89,7 +93,16 @@ def doubtful_lines(
             or (name in doubled and name not in repeated)
         ):
             groups[name].append(line.number)
-    return [each for name, each in groups.items() if name.words and name not in shown]
+    doubts = [e for name, e in groups.items() if name.words and name not in shown]
+    rivals = rival_values(result, (old, *sides))
+    return doubts + [e for e in rivals if not all(at in disputed for at in e)]
+
+
+def _unwritten(
+    result: Iterable[CheckedLine], counts: Sequence[Counter[LineContent]]
+) -> list[CheckedLine]:
+    """Return the lines of the result that no input has."""
+    return [e for e in result if not any(e.content in each for each in counts)]
 
 
 def _shared_words(one: LineContent, two: LineContent) -> int:
@@ -197,7 +210,7 @@ def _joins(
     """Map each result line that validly combines a line of each side to the first
     side's line.
     """
-    unwritten = [e.content for e in result if not any(e.content in c for c in counts)]
+    unwritten = [each.content for each in _unwritten(result, counts)]
     ones, twos = (_nearest(unwritten, side - counts[0]) for side in counts[1:])
     found, rivalled = {}, [*map(_rivalled, edits)]
     for content in (each for each in ones if each in twos):

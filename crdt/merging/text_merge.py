@@ -4,7 +4,8 @@ Rules of this file:
 1. There are three ways to merge: as `git merge-file` does, by blocks, and by blocks
    after repeating the moves of headings and list items in all versions. A result is
    accepted only if `merge_check` doubts none of its lines. Before that, a link that one
-   side renamed is renamed in the other side's edit of its line.
+   side renamed is renamed in the other side's edit of its line, footnotes get common
+   labels, and the layout that a side has changed is taken out.
 2. If no result is accepted, the doubtful passages of the best result become conflicts.
 3. In a merge by blocks, a fenced block or a table that both sides changed is merged by
    its lines in the same way, and a line by its words.
@@ -35,6 +36,7 @@ from crdt.merging.fences import (
     looks_like_json,
     merged_data,
 )
+from crdt.merging.footnotes import with_common_labels
 from crdt.merging.front_merge import (
     has_merged_values,
     has_repeated_name,
@@ -46,6 +48,7 @@ from crdt.merging.layout import laid_out, with_first_numbers
 from crdt.merging.line_difference import hunks
 from crdt.merging.link_updates import with_renamed_links
 from crdt.merging.merge_check import doubtful_lines, is_same_line
+from crdt.merging.plain_form import PlainForm
 from crdt.merging.regions import merged_cleanly
 from crdt.merging.results import MergedText, TextConflict, concatenated, with_line_end
 from crdt.merging.tables import (
@@ -63,6 +66,18 @@ def merge_texts(base: str, one: str, two: str) -> MergedText:
     """Merge two edits of `base`. Where both add text at the same position, that of
     `one` comes first.
     """
+    if len({base, one, two}) == 3:
+        labelled = with_common_labels(base, one, two)
+        if (plain := PlainForm(*labelled)).is_needed:
+            merged = _merge_content(*plain.texts)
+            return (
+                plain.restored(merged) if merged.other is None else MergedText(one, two)
+            )
+        base, one, two = labelled
+    return _merge_content(base, one, two)
+
+
+def _merge_content(base: str, one: str, two: str) -> MergedText:
     if len({base, one, two}) == 3:
         base, one, two = with_renamed_links(base, one, two)
     if len({base, one, two}) < 3:

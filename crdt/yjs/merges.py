@@ -13,7 +13,7 @@ from crdt.yjs.profile import BODY
 from crdt.yjs.rewrite import Deletes, encode_deletes, new_deletes
 from crdt.yjs.update import parse
 
-_RULES: Final = "\4"
+_RULES: Final = "\5"
 """The letter of a merge's mark: the version of the merge rules."""
 
 

@@ -7,7 +7,13 @@ from pathlib import Path
 
 import pytest
 
-from crdt.merging import checked_lines, checked_places, merge_check, text_merge
+from crdt.merging import (
+    checked_lines,
+    checked_places,
+    checked_words,
+    merge_check,
+    text_merge,
+)
 from crdt.merging.conflict_records import with_side
 from crdt.merging.merge_check import doubtful_lines
 from crdt.merging.regions import merged_cleanly
@@ -165,7 +171,10 @@ def test_the_check_takes_linear_work():
 
 def test_the_check_imports_nothing_of_the_merge():
     """A mistake that both share would go unnoticed."""
-    own = {e.__name__: e for e in (merge_check, checked_lines, checked_places)}
+    own = {
+        e.__name__: e
+        for e in (merge_check, checked_lines, checked_places, checked_words)
+    }
     for module in own.values():
         tree = ast.parse(Path(module.__file__).read_text(encoding="utf-8"))
         imported = {e.module for e in ast.walk(tree) if isinstance(e, ast.ImportFrom)}

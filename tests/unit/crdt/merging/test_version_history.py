@@ -49,7 +49,7 @@ def test_a_merge_is_accepted_that_does_not_name_a_split_device():
         ("Rest.\nGive her 5.0 ml\n", "Rest.\nGive her 5.3 ml\n", True),
         ("# Day\nPlans:\n- Call the vet\n", "# Day\nPlans:\n- Buy bread\n", False),
         ("Rest.\n- [ ] Call the vet\n", "Rest.\n- [x] Call the vet\n", False),
-        ("# Day\nCall the vet at 9\n", "# Day\nCall the vet at 11\n", False),
+        ("# Day\nCall the vet at 9\n", "# Day\nCall the vet at 11\n", True),
     ],
 )
 def test_separately_created_copies_conflict_where_one_was_edited(one, two, is_conflict):
