@@ -49,6 +49,12 @@ def read_bases(connection: apsw.Connection, folder: int, node: NodeKey) -> list[
     return [state for (state,) in connection.execute(query, (node, folder))]
 
 
+def last_base_ms(connection: apsw.Connection, folder: int, node: NodeKey) -> int:
+    """Return since when a file has had its newest state; 0 if it has none."""
+    query = "SELECT max(since_ms) FROM merge_base WHERE node = ? AND folder = ?"
+    return int(connection.execute(query, (node, folder)).get or 0)
+
+
 def base_files(connection: apsw.Connection) -> set[str]:
     """Return the file hashes of all merge bases."""
     rows = connection.execute("SELECT substr(state, 1, 32) FROM merge_base")

@@ -16,12 +16,13 @@ from crdt.graph.replaced_files import first_version, with_replaced
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import any_node
 from crdt.replica.replica import Replica
-from crdt.store.sources.merge_bases import read_bases
+from crdt.store.sources.merge_bases import last_base_ms, read_bases
 from crdt.store.sources.notes_folders import BaselineEntry, NotesFolder
 from daemon.attachments.described import BaseFile, DescribedFile, described_file
 from daemon.notes.folders.disk.errors import CHANGED, NO_NAME_FOR_COPY, NoteChangedError
 from daemon.notes.folders.graph.file_contents import MergedFile, StoredAttachment
 from daemon.notes.folders.graph.folder_source import FolderSource
+from daemon.notes.folders.graph.stale_saves import LATE_MS
 from daemon.notes.folders.in_owner import InOwner
 from daemon.notes.folders.note_paths import is_safe_item
 from daemon.notes.folders.plan.states import NodeNow
@@ -131,6 +132,12 @@ class AttachmentIntake:
         count = version_in(entry).get(self._mark)
         found = (e for e, v in self._versions(entry) if v.get(self._mark) == count)
         return [e.hex() for e in reversed([*found]) if e != entry.digest]
+
+    def is_recent(self, entry: BaselineEntry) -> bool:
+        """Whether a file got its last version so lately that a save may be stale."""
+        read = partial(last_base_ms, folder=self._source.folder, node=entry.node)
+        since_ms = self._in_owner(lambda replica: replica.read_store(read))
+        return since_ms > self._wall_ms() - LATE_MS
 
     def version_before(self, stored: StoredAttachment) -> FileVersion:
         """Return a file's version before its pending change."""

@@ -6,8 +6,8 @@ the other device's change is missing there, but nobody removed it.
 
 Rules of this file:
 
-1. Saving a former text unchanged restores it, as an undo does. `stale_saves` excepts a
-   stale save that is repeated.
+1. Saving a former text unchanged restores it, as an undo does. `stale_saves` lists what
+   it lacks, and merges a stale save that is repeated.
 2. A save is stale if it reverts a change made since a former text, and has no trace of
    the lines that have arrived since.
 3. A trace is half of these lines, or several long ones. They may be edited, or just

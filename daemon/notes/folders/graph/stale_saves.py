@@ -1,4 +1,7 @@
-"""Finds the bases of saves in the store, for one folder; `save_base` has the rules."""
+"""Finds the bases of saves in the store, for one folder; `save_base` has the rules.
+
+Where those see no stale save, `save_check` looks once more.
+"""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import partial
@@ -22,6 +25,7 @@ from crdt.merging.conflict_records import (
 )
 from crdt.merging.front_merge import merge_fronts
 from crdt.merging.results import MergedText
+from crdt.merging.save_check import unseen_base
 from crdt.merging.text_merge import merge_texts
 from crdt.read_model.graph_view import any_node, visible_node
 from crdt.read_model.text_search.names import mentioning
@@ -129,6 +133,52 @@ class StaleSaves:
         """Return the content on which a saved file is based: `held`, unless the save is
         stale.
         """
+        origin = self._guessed_origin(replica, read, held)
+        if origin.base != held or origin.dropped:
+            return origin
+        return self._checked_origin(replica, read, held) or origin
+
+    def _checked_origin(
+        self, replica: Replica, read: ReadNote, held: bytes
+    ) -> SaveOrigin | None:
+        """Return the origin of a save in which `save_check` finds a change undone."""
+        agreed, saved = read.agreed, read.content
+        if agreed is None or not (former := self._former(replica, read, LATE_MS)):
+            return None
+        listed, is_elsewhere = (
+            _listed(replica, agreed),
+            self._elsewhere(replica, agreed),
+        )
+        present = _text(_as_settled(held, saved, listed))
+        gone = {*present.splitlines()} - {*_text(saved).splitlines()}
+        if any(is_elsewhere(line.strip()) for line in gone):
+            return None  # the person has cut it from here
+        contents = {_text(each): each for each in former}
+        is_usual = partial(_is_usual, replica)
+        found = unseen_base(_text(saved), present, [*contents], is_usual)
+        if found is None:
+            return None
+        base = contents[found]
+        is_open = base != saved and base in self._former(replica, read, OPEN_MS)
+        if is_open and not merge_texts(found, _text(saved), _text(held)).conflicts:
+            return SaveOrigin(base)
+        return _winning(base, saved, held, listed)
+
+    def _elsewhere(
+        self, replica: Replica, agreed: BaselineEntry
+    ) -> Callable[[str], bool]:
+        """Return a test for lines that other files got since a note changed."""
+        last_ms = self._last_ms(replica, agreed.node) or 0
+        # The first reading of a shared folder has added each of its lines.
+        inherited = self._inherited.get(agreed.node, ())
+        is_inherited = any(time_ms == last_ms for _, time_ms in inherited)
+        return lambda line: (
+            self._added_ms.get(hash(line), 0) > last_ms and not is_inherited
+        )
+
+    def _guessed_origin(
+        self, replica: Replica, read: ReadNote, held: bytes
+    ) -> SaveOrigin:
         origin, agreed = self._known_origin(replica, read, held), read.agreed
         if agreed is None or origin != SaveOrigin(held):
             return origin
@@ -166,17 +216,9 @@ class StaleSaves:
     ) -> SaveOrigin:
         """Return the origin of a save among the file's replaced contents."""
         agreed, saved = read.agreed, read.content
-        if agreed is None or (last_ms := self._last_ms(replica, agreed.node)) is None:
+        if agreed is None or self._last_ms(replica, agreed.node) is None:
             return SaveOrigin(held)
-
-        # The first reading of a shared folder has added each of its lines.
-        is_inherited = any(
-            e == last_ms for _, e in self._inherited.get(agreed.node, ())
-        )
-
-        def is_elsewhere(line: str) -> bool:
-            return self._added_ms.get(hash(line), 0) > last_ms and not is_inherited
-
+        is_elsewhere = self._elsewhere(replica, agreed)
         base_among = partial(
             text_before,
             saved,
@@ -194,8 +236,7 @@ class StaleSaves:
             if self._recently_restored(replica):
                 return SaveOrigin(without_deletions(base, held, saved), loaded=base)
             return SaveOrigin(base)
-        node = visible_node(replica, agreed.node)
-        listed = [*records_in(node.metadata).values()] if node else []
+        listed = _listed(replica, agreed)
         # The first text that was replaced here is the last one that was saved here.
         inherited = [each for each, _ in self._inherited.get(agreed.node, ())]
         is_repeated = saved == next(dropwhile(inherited.__contains__, former), None)
@@ -211,9 +252,7 @@ class StaleSaves:
         base = held if former == recent else base_among(former)
         if base == held or not is_blind_edit(saved, held, base):
             return SaveOrigin(held)
-        dropped = _dropped(base, saved, held, listed)
-        # What no conflict can hold must stay in the note.
-        return SaveOrigin(base) if dropped is None else SaveOrigin(held, dropped, base)
+        return _winning(base, saved, held, listed)
 
     def loaded_digests(self, files: Sequence[ReadNote]) -> dict[NodeKey, bytes]:
         """Return the digests of the outdated contents on which some saves are based."""
@@ -345,6 +384,24 @@ class StaleSaves:
         read = partial(last_replaced_ms, folder=self._source.folder, node=node)
         inherited = (time_ms for _, time_ms in self._inherited.get(node, ()))
         return replica.read_store(read) or max(inherited, default=None)
+
+
+def _listed(replica: Replica, entry: BaselineEntry) -> list[ConflictRecord]:
+    node = visible_node(replica, entry.node)
+    return [*records_in(node.metadata).values()] if node else []
+
+
+def _winning(
+    loaded: bytes, saved: bytes, held: bytes, listed: Sequence[ConflictRecord]
+) -> SaveOrigin:
+    """Return the origin of a stale save that wins, and lists what it lacks."""
+    dropped = _dropped(loaded, saved, held, listed)
+    # What no conflict can hold must stay in the note.
+    return SaveOrigin(loaded) if dropped is None else SaveOrigin(held, dropped, loaded)
+
+
+def _text(content: bytes) -> str:
+    return content.decode(errors="replace")
 
 
 def _is_of_own_save(replica: Replica, conflict: ConflictRecord) -> bool:

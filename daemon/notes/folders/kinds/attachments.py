@@ -155,17 +155,26 @@ class AttachmentHandler:
     def _merged(
         self, stored: StoredAttachment, other: DescribedFile
     ) -> MergedFile | None:
-        """Merge a canvas with its node's concurrent version `other`. Return None for
-        other files, or if no merge is needed or possible.
+        """Merge a canvas with its node's version `other`, if that is concurrent or the
+        save is stale. Return None for other files, or if no merge is possible.
         """
-        if stored.order is not FileOrder.CONCURRENT or not can_merge(stored, other):
+        is_concurrent, entry = stored.order is FileOrder.CONCURRENT, stored.entry
+        if not (is_concurrent or stored.order is FileOrder.NEWER):
             return None
-        if descends(self._intake.version_before(stored), version_of(other)):
-            return None  # an earlier version was restored, and a merge would undo that
-        if not (bases := self._intake.common_bases(stored, other)):
+        if not can_merge(stored, other):
             return None
-        job = Transfer(stored.path, stored.mark, ("merge", other.hash, *bases))
-        work = partial(merge_stored, self._store, stored, bases, other)
+        bases, earlier = list[str](), list[str]()
+        if is_concurrent:
+            if descends(self._intake.version_before(stored), version_of(other)):
+                return None  # an earlier version was restored; a merge would undo that
+            bases = self._intake.common_bases(stored, other)
+        if entry and entry.digest != stored.digest and self._intake.is_recent(entry):
+            earlier = self._intake.unsaved_versions(entry)
+        if not (bases if is_concurrent else earlier):
+            return None
+        purpose = "merge", other.hash, (*bases,), (*earlier,)
+        job = Transfer(stored.path, stored.mark, purpose)
+        work = partial(merge_stored, self._store, stored, bases, other, earlier)
         return self._transfers.result(job, work)
 
     def _to_store(self, path: str, chunks: Iterator[bytes]) -> Iterator[bytes]:

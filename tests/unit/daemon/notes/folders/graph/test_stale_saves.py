@@ -19,6 +19,7 @@ from daemon.notes.folders.graph.save_base import text_before
 from daemon.notes.folders.graph.stale_saves import LATE_MS, MAX_REPEATS, OPEN_MS
 from tests.support.replicas.exchanging import give
 from tests.support.replicas.mirrored import Mirrored, exchange
+from tests.support.replicas.prose import numbered, wrapped
 from tests.support.replicas.remains import in_device
 
 LINES = st.lists(st.sampled_from(("Green tea.\n", "\n", "- [ ] milk\n")), max_size=8)
@@ -269,12 +270,11 @@ def test_a_stale_save_does_not_reopen_a_settled_conflict_unseen(two, side):
     assert [each.kind for each in listed(two[1])] == ["stale_save"]
 
 
-@pytest.mark.parametrize("theirs", ["Theirs.\n", ""], ids=["kept", "removed"])
-def test_an_editor_that_has_reloaded_can_take_back_its_own_edits(two, theirs):
+def test_an_editor_that_has_reloaded_can_take_back_its_own_edits(two):
     """It saves after each of them: a line is cut and pasted, and one is replaced."""
     arrive(two, "one\ntwo\nsix\n", "Theirs.\none\ntwo\nsix\n")
     for own in ("two\nsix", "six", "six\ntwo", "two\nsix\nten", "two\nsix\nzero"):
-        two[0].write("tea.md", text := f"{theirs}one\n{own}\n")
+        two[0].write("tea.md", text := f"Theirs.\none\n{own}\n")
         exchange(*two)
         assert (two[1].read(), listed(two[1])) == ({"tea.md": text}, [])
 
@@ -302,7 +302,7 @@ def test_an_editor_that_has_an_old_text_undoes_no_change_of_others(
 def test_a_change_of_another_device_can_be_removed(
     two: tuple[Mirrored, Mirrored], text: str, minutes: int
 ) -> None:
-    """At once if that is all, and with other changes after a while."""
+    """At once if that is all, else after a while. A conflict can bring it back."""
     laptop, phone = two
     laptop.write("tea.md", "one\n")
     exchange(*two)
@@ -314,6 +314,10 @@ def test_a_change_of_another_device_can_be_removed(
     laptop.write("tea.md", text)
     exchange(*two)
     assert laptop.read() == {"tea.md": text} == phone.read()
+
+    phone.keep("first")
+    exchange(*two)
+    assert "two" in laptop.read()["tea.md"].split()
 
 
 @pytest.mark.parametrize("pause_ms", [0, 2 * OPEN_MS])
@@ -379,15 +383,14 @@ def test_a_late_save_reports_a_property_that_it_lacks(two):
 @pytest.mark.parametrize(
     "text",
     [
-        "- [ ] eggs\n- [ ] tea\n",
-        "- [ ] eggs\n",
+        "- [ ] oat milk\n",
         "- [ ] eggs\n- [ ] tea\n- [x] oat milk\n",
         "- [ ] oat milk\n- [ ] bread\n",
     ],
-    ids=["deleted", "deleted with more", "ticked", "kept"],
+    ids=["deleted around it", "ticked", "kept"],
 )
 def test_ordinary_work_on_what_arrived_earlier_raises_no_conflict(two, text):
-    """These saves only delete, or show that their editor had the new line."""
+    """These saves show that their editor had the new line."""
     before = "- [ ] eggs\n- [ ] tea\n"
     save_late(two, text, before, f"{before}- [ ] oat milk\n")
 
@@ -580,13 +583,14 @@ def test_which_small_changes_make_a_save_stale(two, former, held, saved, is_stal
     assert (two[0].read()["tea.md"] != saved) == is_stale
 
 
-def test_rewriting_a_line_that_was_replaced_earlier_raises_no_conflict(two):
+def test_a_sentence_that_arrived_earlier_is_listed_if_it_is_overwritten(two):
     """The save has the line neither in its old form nor in its new one."""
     note = "Tea\n{}\nMilk\n".format
     before = note("See the shelf"), note("Ask the neighbour who keeps the goats for it")
     save_late(two, text := note("We buy some on the way home"), *before)
 
-    assert (two[1].read(), two[1].conflicts()) == ({"tea.md": text}, [])
+    assert two[1].read() == {"tea.md": text}
+    assert "goats" in str(listed(two[1]))
 
 
 def test_a_late_save_reports_a_deleted_line_that_it_brings_back(two):
@@ -722,3 +726,41 @@ def test_a_stale_save_that_equals_its_base_is_listed(two):
     laptop.keep("second")
     exchange(*two)
     assert phone.read() == {"tea.md": note("Wash your hands before.\n", 1)}
+
+
+STEPS = "Turn off the water.", "Drain the boiler.", "Open the valve.", "Clean it."
+ROOF = (
+    "The roofer came on Monday and looked at the north side. He says that the tiles are"
+    " sound, but the gutter must be replaced before the winter. The offer is 900 euros,"
+    " and the spare key is not with the neighbour, who waters the plants on Tuesday."
+)
+
+
+@pytest.mark.parametrize(
+    ("arrival", "edit"),
+    [
+        ((" not", ""), ("Tuesday", "Friday")),
+        (("900", "950"), ("roofer came", "roofer from the next village came")),
+    ],
+)
+def test_a_stale_save_that_wraps_anew_undoes_nothing(two, arrival, edit):
+    """Neither a deleted word nor a value."""
+    arrive(two, wrapped(ROOF), wrapped(ROOF.replace(*arrival)))
+
+    two[0].write("tea.md", wrapped(ROOF.replace(*edit)))
+    exchange(*two)
+
+    both = ROOF.replace(*arrival).replace(*edit)
+    assert two[1].read()["tea.md"].split() == both.split()
+    assert {each.kind for each in listed(two[1])} == {"stale_save"}
+
+
+def test_a_stale_save_that_renumbers_deletes_no_step(two):
+    """The numbers of the other steps are no sign that it has seen the new one."""
+    arrive(two, numbered(*STEPS), numbered("Turn off the power.", *STEPS))
+    own = *STEPS[:2], "Fetch a bucket.", *STEPS[2:]
+
+    two[0].write("tea.md", numbered(*own))
+    exchange(*two)
+
+    assert two[1].read() == {"tea.md": numbered("Turn off the power.", *own)}

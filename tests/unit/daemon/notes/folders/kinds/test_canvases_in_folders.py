@@ -53,7 +53,7 @@ def save(one, **places):
 def test_a_return_to_earlier_cards_is_an_edit(two, who):
     """Whichever description the graph keeps, the deleted card stays deleted."""
     for cards in ({"a": 0}, {"a": 0, "b": 0}):
-        save(two[0], **cards)
+        save(two[who], **cards)
         exchange(*two)
     save(two[who], a=0)
     save(two[1 - who], a=0, b=0, c=0)
@@ -122,3 +122,23 @@ def test_a_restored_version_is_not_merged_away(two):
     laptop.do(PutNode("p.canvas", "p.canvas", "file", {"file": first}))
     exchange(*two)
     assert [[*cards(each).values()] for each in two] == [[["b"], ["a"]]] * 2
+
+
+@pytest.mark.parametrize("days", [0, 6])
+def test_a_stale_save_keeps_the_arrived_card_in_a_conflict(two, days):
+    """Keeping the second version gives both cards."""
+    save(two[0], a=0)
+    exchange(*two)
+    save(two[1], a=0, b=0)
+    exchange(*two)
+    two[0].device.now_ms += days * 86_400_000
+
+    save(two[0], a=0, c=0)
+    exchange(*two)
+
+    assert places(two[1]) == {"a": 0, "c": 0}
+    two[1].keep("second")
+    exchange(*two)
+    assert [(places(e), e.conflicts()) for e in two] == [
+        (dict.fromkeys("abc", 0), [])
+    ] * 2
