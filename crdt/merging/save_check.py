@@ -100,12 +100,19 @@ def _judge_text(
     lost, back = added & (after - own), removed & (own - after)
     restored = (pairs_before - pairs_after) & (own_pairs - pairs_after)
     is_touched = bool(came & missing) or not came
-    is_reverted = bool(restored and (added or back))
+    is_moved = not lost and _has_new_line(old, new, saved)
+    is_reverted = bool(restored and (back or (added and not is_moved)))
     is_undone = is_touched and (is_reverted or lost.total() > removed.total())
     if not is_undone or _is_typo([*added.elements()], [*removed.elements()], is_usual):
         return _Verdict.UNKNOWN, 0
     distance = (pairs_before - own_pairs) + (own_pairs - pairs_before)
     return _Verdict.TAKEN_BACK, distance.total()
+
+
+def _has_new_line(old: str, new: str, saved: str) -> bool:
+    """Whether a save has a line that came with the change, wherever."""
+    before, after, own = ({*map(str.strip, e.splitlines())} for e in (old, new, saved))
+    return not own.isdisjoint(after - before)
 
 
 def _is_typo(

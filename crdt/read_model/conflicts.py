@@ -15,7 +15,7 @@ from crdt.graph.conflict_copies import (
 )
 from crdt.graph.origin import CONFLICT, moved_to, origin_of
 from crdt.graph.properties import FIELDS, with_fields
-from crdt.graph.records import OTHER_VERSION, Node
+from crdt.graph.records import OTHER_VERSION, Metadata, Node
 from crdt.index.graph_index import TRASHED, VISIBLE
 from crdt.merging.conflict_records import ConflictKind, open_conflicts, records_in
 from crdt.merging.results import SideAuthor
@@ -26,6 +26,7 @@ from crdt.read_model.origins import read_item_node
 from crdt.read_model.rows import NODE_COLUMNS, to_node
 from crdt.store.bodies import load_text
 from crdt.store.devices import OWN_DEVICE
+from crdt.store.interim_conflicts import read_interim
 
 COPY_ID: Final = "copy"
 
@@ -65,7 +66,12 @@ def _conflicts(
         f"SELECT key, id FROM node WHERE {MAY_CONFLICT} AND key >= ? ORDER BY key",
         (start,),
     ).fetchall()
-    for name, number in rows:
+    interim = read_interim(connection)
+    query = "SELECT key, id FROM node WHERE id = ? AND key >= ?"
+    mixed = (
+        row for each in interim for row in connection.execute(query, (each, start))
+    )
+    for name, number in sorted({*rows, *mixed}):
         is_asked = key in (None, name)
         if not is_asked and original_name(name) is None:
             continue
@@ -81,7 +87,7 @@ def _conflicts(
                     node, COPY_ID, "copy", sides, original=original, authors=authors
                 )
         if is_asked:
-            yield from _recorded(connection, number, node)
+            yield from _recorded(connection, number, node, interim.get(number, {}))
 
 
 def copies_with_originals(connection: apsw.Connection) -> list[tuple[Node, Node]]:
@@ -147,9 +153,9 @@ def _visible(connection: apsw.Connection, key: str) -> Node | None:
 
 
 def _recorded(
-    connection: apsw.Connection, number: int, node: Node
+    connection: apsw.Connection, number: int, node: Node, interim: Metadata
 ) -> Iterator[OpenConflict]:
-    records = records_in(node.metadata)
+    records = records_in(interim | node.metadata)
     if not records:
         return
     text = load_text(connection, number)

@@ -24,14 +24,14 @@ from crdt.replica.commands.tree_repair import repair_trees
 from crdt.replica.erasing.erasures import Erasures
 from crdt.replica.graph_writer import GraphWriter
 from crdt.replica.inbox import Inbox
-from crdt.replica.merging_versions import merge_versions
+from crdt.replica.merging_versions import list_unmerged, merge_versions
 from crdt.replica.staging.joined_texts import separations
 from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.devices import OWN_DEVICE
 from crdt.store.erasures import ErasureKind, read_lost
 from crdt.store.settings import read_unchecked_keys
 from crdt.store.sqlite_errors import store_errors
-from crdt.store.text_versions import unmerged_nodes
+from crdt.store.text_versions import all_unmerged, unmerged_nodes
 from crdt.store.unchecked_trees import forget_unchecked, read_unchecked
 
 _LOST_AT_ONCE: Final = 100
@@ -45,6 +45,8 @@ class FollowUps(msgspec.Struct, frozen=True):
     inbox: Inbox
     installer: CheckpointInstaller
     erasures: Erasures
+    _listed: set[int] = set()
+    """The nodes whose mixed lines were listed during a checkpoint."""
 
     def write(self, now_ms: int, *, may_write: bool) -> None:
         """Commit all due merges and repairs, as far as this device `may_write`."""
@@ -94,7 +96,9 @@ class FollowUps(msgspec.Struct, frozen=True):
         Trees are repaired last.
         """
         if self.installer.present is not None:
-            return  # more of a text may come
+            self._list_unmerged(now_ms)  # more of a text may come
+            return
+        self._listed.clear()
         self.trash_lost(now_ms, may_write=may_write)
         # After an error the nodes stay queued, and `Replica.prune` tries again.
         with suppress(StoreError), store_errors():
@@ -113,6 +117,14 @@ class FollowUps(msgspec.Struct, frozen=True):
                     join_crossed(batch)
             if may_write:
                 self._repair_trees(now_ms)
+
+    def _list_unmerged(self, now_ms: int) -> None:
+        with suppress(StoreError), store_errors():
+            if nodes := all_unmerged(self.writer.connection) - self._listed:
+                with self.writer.batch(OWN_DEVICE, now_ms) as batch:
+                    for number in nodes:
+                        list_unmerged(batch, number)
+                self._listed.update(nodes)
 
     def _erase_again(self, now_ms: int) -> None:
         with self.writer.batch(OWN_DEVICE, now_ms) as batch:

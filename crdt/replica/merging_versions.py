@@ -11,11 +11,14 @@ Rules of this file:
    made a line that nobody wrote.
 4. A device that erased a text has no base for concurrent edits, so its checkpoint has
    them merged by characters. That must not replace the merges of other devices.
+5. A reader, or a device that is installing a checkpoint, writes no merge. It lists the
+   lines that nobody wrote as conflicts of its own.
 """
 
 from collections.abc import Callable, Mapping
 from contextlib import suppress
 from functools import cache, partial
+from itertools import islice
 from zlib import crc32
 
 from crdt.envelopes.payload import BodyChange
@@ -25,7 +28,14 @@ from crdt.graph.origin import has_outlived_erasure, is_erased, is_mixture
 from crdt.graph.records import Node
 from crdt.graph.schema import written_metadata
 from crdt.ids import MAX_BODY_BYTES
-from crdt.merging.conflict_records import ConflictRecord, differences, records_in
+from crdt.merging.conflict_records import (
+    MAX_RECORDS,
+    ConflictRecord,
+    ConflictText,
+    by_name,
+    differences,
+    records_in,
+)
 from crdt.merging.front_merge import merge_fronts, split_front
 from crdt.merging.late_versions import answer, late_conflicts, own_version
 from crdt.merging.results import MergedText, SideAuthor
@@ -43,6 +53,7 @@ from crdt.replica.late_edits import records_to_answer
 from crdt.replica.merging_properties import merge_properties
 from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.devices import OWN_DEVICE
+from crdt.store.interim_conflicts import write_interim
 from crdt.store.property_changes import take_replaced
 from crdt.yjs.merges import merge_update
 from crdt.yjs.versions import Version, VersionKind
@@ -52,6 +63,7 @@ def merge_versions(batch: WriteBatch, number: int, *, may_write: bool) -> None:
     """Stage the three-way merge of a node, if it differs from the Yjs result."""
     versions, node = batch.versions.take(number), batch.node(number)
     replaced = take_replaced(batch.connection, number)
+    _list_mixed(batch, number, [] if may_write else versions)
     if not may_write or node is None or is_erased(node):
         return
     if is_mixture(node):
@@ -64,6 +76,29 @@ def merge_versions(batch: WriteBatch, number: int, *, may_write: bool) -> None:
         _merge_text(batch, number, node, versions)
     if replaced:
         merge_properties(batch, number, batch.node(number) or node, replaced)
+
+
+def list_unmerged(batch: WriteBatch, number: int) -> None:
+    """List, on this device only, the places of a text that still await their merge."""
+    _list_mixed(batch, number, batch.versions.read(number))
+
+
+def _list_mixed(batch: WriteBatch, number: int, versions: list[Version]) -> None:
+    records: dict[str, ConflictRecord] = {}
+    with suppress(PeerError):
+        history = TextHistory(versions) if versions else None
+        if history and len(history.graph.heads(history.graph.everything)) > 1:
+            text = batch.text(number)
+            try:
+                right = history.outcome().merged.text
+            except GapError:
+                right = own_version(history, text, OWN_DEVICE) or ""
+            within, mixed = ConflictText(text), _as_mixed(MergedText(right), text)
+            found = (within.record(e, "edits", "text") for e in mixed.conflicts)
+            records = by_name(filter(None, islice(found, MAX_RECORDS)), 0)
+    write_interim(
+        batch.connection, number, {e: r.as_json() for e, r in records.items()}
+    )
 
 
 def _has_mixed_line(text: str, versions: list[Version]) -> bool:

@@ -21,6 +21,7 @@ from crdt.graph.records import Node
 from crdt.ids import SHARD_COUNT, DeviceId, format_id
 from crdt.store.bodies import pack_update, stored_updates, unpack_updates
 from crdt.store.devices import OWN_DEVICE, device_ids, device_number
+from crdt.store.interim_conflicts import write_interim
 from crdt.store.property_changes import note_properties
 from crdt.yjs.derived_clients import is_derived, read_first_text
 from crdt.yjs.document import merge
@@ -134,6 +135,10 @@ class TextVersions:
     def take(self, node: int) -> list[Version]:
         """Remove a node from the merge queue, and return the versions of its text."""
         self._connection.execute("DELETE FROM unmerged_node WHERE node = ?", (node,))
+        return self.read(node)
+
+    def read(self, node: int) -> list[Version]:
+        """Return the versions of a node's text."""
         rows = self._connection.execute(
             "SELECT device, sequence, kind, knew, content FROM text_version"
             " WHERE node = ? ORDER BY id",
@@ -242,9 +247,17 @@ def unmerged_nodes(connection: apsw.Connection) -> list[int]:
     return [int(node) for (node,) in rows]
 
 
+def all_unmerged(connection: apsw.Connection) -> set[int]:
+    """Return all nodes with concurrent versions to merge."""
+    return {
+        int(node) for (node,) in connection.execute("SELECT node FROM unmerged_node")
+    }
+
+
 def forget_versions(connection: apsw.Connection, node: int) -> None:
     """Delete the versions of a text, in the caller's transaction."""
     connection.execute("DELETE FROM text_version WHERE node = ?", (node,))
+    write_interim(connection, node, {})
 
 
 def inherit_versions(

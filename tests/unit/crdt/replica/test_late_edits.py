@@ -7,6 +7,7 @@ from crdt.ids import format_id
 from crdt.merging.conflict_records import ConflictText, records_in, with_side
 from crdt.read_model.conflicts import read_conflicts
 from crdt.read_model.past.node_past import changes_of
+from crdt.replica.replica import Replica
 from crdt.store.bodies import load_body
 from crdt.store.text_versions import LIVE_MS
 from tests.support.replicas.exchanging import (
@@ -271,29 +272,40 @@ def merge_that_is_too_long(desk, laptop, monkeypatch):
     settle([desk, laptop])
 
 
-def keystroke_on_its_way(desk, laptop, _monkeypatch):
-    editor = editor_of(laptop)
-    at = editor.text.index("2")
-    updates = editor.insert(at, "3"), editor.delete(at + 1, 1)
-    give(desk, laptop)
-    laptop.replica.apply([EditBody(key="n", updates=updates)], laptop.now_ms)
-    settle([desk, laptop])
+def edit_on_a_reader(desk, laptop, monkeypatch):
+    desk.replica.seal()
+    monkeypatch.setattr(Replica, "may_write", False)
+    put(laptop, NOTE("3.0", ""))
+    give(laptop, desk)
 
 
-@pytest.mark.xfail(raises=AssertionError, reason="docs/reference/known-faults.md")
 @pytest.mark.parametrize(
     "meet",
     [
         late_edit_without_its_merge,
         edit_during_a_checkpoint,
         merge_that_is_too_long,
-        keystroke_on_its_way,
+        edit_on_a_reader,
     ],
 )
-def test_a_note_never_shows_a_value_that_nobody_wrote(pair, meet, monkeypatch):
+def test_a_value_that_nobody_wrote_is_listed(pair, meet, monkeypatch):
     """The desk has written 2.5, and the laptop writes 3.0."""
     put(pair[0], NOTE("2.5", ""))
 
     meet(*pair, monkeypatch)
 
-    assert {*texts(pair[0])[0].splitlines()} <= {*BOTH.splitlines()}
+    mixed = {*texts(pair[0])[0].splitlines()} - {*BOTH.splitlines()}
+    assert mixed == {each.shown.strip() for each in conflicts(pair[0])} != set()
+
+
+@pytest.mark.parametrize("meet", [edit_during_a_checkpoint, edit_on_a_reader])
+def test_the_merge_replaces_what_was_listed_meanwhile(pair, meet, monkeypatch):
+    """One conflict remains, with both values as they were written."""
+    desk, laptop = pair
+    put(desk, NOTE("2.5", ""))
+    meet(*pair, monkeypatch)
+    monkeypatch.undo()
+
+    install(laptop, desk)
+
+    assert result(pair) == (BOTH, 1)
