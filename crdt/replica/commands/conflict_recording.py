@@ -59,6 +59,10 @@ def record_conflicts(
         if name not in known
     }
     metadata = _without_settled(batch, number, node.metadata) | new
+    if late:
+        # The text is merged by characters for now, so a missing passage is not settled.
+        records = records_in(node.metadata).items()
+        metadata |= {name: node.metadata[name] for name, e in records if not e.late}
     size = len(msgspec.json.encode(records_in(metadata)))
     if len(merged.conflicts) <= MAX_RECORDS and size <= MAX_RECORD_BYTES:
         set_metadata(batch, number, metadata)
