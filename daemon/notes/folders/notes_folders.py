@@ -335,6 +335,8 @@ class NotesFolders(RunningPart):
 
         path = Path(folder.path)
         had_marker = await asyncio.to_thread(has_marker, path)
+        if had_marker and await asyncio.to_thread(self._predates_restore, folder):
+            folder = replace(folder, restores_missing=False)
         stamp = await asyncio.to_thread(mark_shared, path, space)
         try:
             return await self._store_new(replace(folder, marker_stamp=stamp), bases)
@@ -342,6 +344,17 @@ class NotesFolders(RunningPart):
             if not had_marker:
                 await asyncio.to_thread(unmark, path)
             raise
+
+    def _predates_restore(self, folder: NotesFolder) -> bool:
+        """Whether a shared folder's vault was restored after its last sync. It then
+        resumes as a restored one, even if the backup lacks it. This blocks.
+        """
+        frames, _ = self._ledger_file(folder).read()
+        return bool(frames) and any(
+            frames[-1].time_ms < vault.added_ms
+            for vault, _ in self._personal.running()
+            if Path(folder.path).is_relative_to(vault.path)
+        )
 
     @property
     def paths(self) -> list[str]:
