@@ -6,9 +6,9 @@ concurrent, unless the later one shows that it saw the earlier one.
 
 from dataclasses import dataclass, field
 from functools import cached_property
-from itertools import permutations
+from itertools import permutations, product
 
-from tests.support.household.notes import File, dose_of, own_lines
+from tests.support.household.notes import NOT_SHARED, File, dose_of, own_lines
 
 ALL_COMPUTERS = "*"
 """In place of a computer's digit: all that a person did between two earlier rests."""
@@ -33,6 +33,8 @@ class Edit:
     """Lines in which the product updates a link."""
     is_stale: bool = False
     is_erasure: bool = False
+    is_with_folder: bool = False
+    """Whether the file has only followed a folder that was moved."""
     is_certain: bool = True
     """False for a deletion that the product may or may not derive from another act."""
 
@@ -215,6 +217,39 @@ class History:
             if not any(is_replaced(each, later) for later in own[at + 1 :])
         ]
         return (last or self.bases) + [e.after for e in changes if e not in own]
+
+    def rival_paths(self, person):
+        """Return the paths of the acts that rightly win over a concurrent move.
+
+        That is a rename of the moved folder, or an edit that stayed behind with a
+        `person` whose partner has then taken the moved note away.
+        """
+        moves = [each for each in self.edits if each.changes("place")]
+        is_taken = person and any(
+            e.person != person and e.was_shared and not e.is_shared for e in moves
+        )
+
+        def wins(edit, move):
+            if move.is_with_folder and edit.changes("inner_path"):
+                return True
+            is_left = edit.changes_text and not edit.is_shared and move.is_shared
+            return is_taken and is_left
+
+        return {
+            edit.after.path
+            for edit, move in product(self.edits_of(person), moves)
+            if not edit.is_in_sequence_with(move) and wins(edit, move)
+        }
+
+    def missed_sharing(self, file):
+        """Whether a file was put at its path unknown to the computer that shared it."""
+        place = file.top.removesuffix(NOT_SHARED), file.inner_path
+        known = [*self.bases, *(e.after for e in self.edits if e.before is e.after)]
+        is_known, is_there = (
+            place in {(each.top, each.inner_path) for each in files}
+            for files in (known, self.versions)
+        )
+        return is_there and not is_known
 
     def is_deleted(self, person=None):
         """Whether a deletion has seen each change of the note. A change would win."""

@@ -48,6 +48,8 @@ class Found:
     """The lines that listed conflicts name."""
     named: set[File] = field(default_factory=set)
     """The files that a notice or a conflict copy names."""
+    set_aside: set[File] = field(default_factory=set)
+    """The files in a folder that a notice names as not shared."""
 
     def __str__(self):
         return str({f"{e.person}: {e.path}": own_lines(e.lines) for e in self.files})
@@ -146,6 +148,10 @@ def check_identity(history, found):
 def _check_place(history, found, file):
     """One act may give the folder, and a concurrent one the name."""
     owner = found.owner(file)
+    if file in found.set_aside and history.missed_sharing(file):
+        return
+    if file.path in history.rival_paths(owner):
+        return
     places = history.last_versions("place", owner)
     is_placed = file.place in {each.place for each in places} or all(
         getattr(file, part)

@@ -10,6 +10,7 @@ from tests.support.household.histories import ALL_COMPUTERS, Edit, History
 from tests.support.household.laws import BrokenLawError, Found, require
 from tests.support.household.notes import (
     DOSE,
+    NOT_SHARED,
     File,
     dose_of,
     folder_of,
@@ -35,6 +36,10 @@ class View:
     def names(self, path):
         """Whether a notice names a file."""
         return any(basename(path) in each for each in self.notices)
+
+    def names_as_not_shared(self, folder):
+        is_named = any(each.startswith(f"notes/{folder}: ") for each in self.notices)
+        return is_named and folder.endswith(NOT_SHARED)
 
     def offers_conflict_of(self, history):
         """Whether a notice offers to restore a note with its conflict."""
@@ -349,7 +354,9 @@ class Model:
         copies = [each for each in conflicts if each["kind"] == "copy"]
         has_copy = any(conflicts_of(each.path, copies) for each in files)
         named = {e for e in files if has_copy or views[e.person].names(e.path)}
-        return Found(files, self._shared_folders, conflict_lines(conflicts), named)
+        aside = {e for e in files if views[e.person].names_as_not_shared(e.top)}
+        disputed = conflict_lines(conflicts)
+        return Found(files, self._shared_folders, disputed, named, aside)
 
     def _reported(self, view):
         """Return the conflicts and notices of each note that has any."""

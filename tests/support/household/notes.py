@@ -12,6 +12,7 @@ from functools import cached_property
 from posixpath import basename
 
 DOSE = re.compile(r"dose\d+x [a-z ]*is \d+\.\d+ ml")
+NOT_SHARED = " (not shared)"
 _TITLE = re.compile(r"^about (\w+)$", re.MULTILINE)
 _LINK = re.compile(r", see !?\[\[[^]]*\]\]")
 _SYLLABLES = [first + second for first in "bdfgklmnprt" for second in "aeiou"]
@@ -67,7 +68,7 @@ def note_of(path, text=""):
 def folder_of(path):
     """Return a path's top folder. What was set aside from it is no part of it."""
     top = path.partition("/")[0]
-    return top if "(not shared)" in top else top.partition(" ")[0]
+    return top if NOT_SHARED in top else top.partition(" ")[0]
 
 
 def is_secret(path):

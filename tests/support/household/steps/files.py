@@ -184,7 +184,7 @@ def rename_folder(house, one, dice):
 
 @step(1)
 def move_folder(house, one, dice):
-    with house.editing(one):
+    with house.editing(one, is_with_folder=True):
         if "/" in (folder := house.pick_folder(one, dice)):
             top = house.pick_folder(one, dice, other_than=folder).partition("/")[0]
             _move(one, folder, top)
