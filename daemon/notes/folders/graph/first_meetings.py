@@ -43,13 +43,14 @@ from crdt.graph.origin import (
     item_tag,
     origin_of,
     shown_metadata,
+    was_moved,
     was_replaced,
 )
 from crdt.graph.records import Metadata, Node, is_same
 from crdt.ids import NodeKey
 from crdt.merging.stored_fronts import front_of
 from crdt.read_model.graph_view import any_node, body_text, visible_node
-from crdt.read_model.origins import item_key
+from crdt.read_model.origins import changed_here, item_key
 from crdt.read_model.past.node_past import (
     Before,
     NodeChange,
@@ -68,6 +69,7 @@ from crdt.store.sources.notes_folders import (
 from daemon.formats.markdown import notes
 from daemon.formats.markdown.note_text import content_of, form_of
 from daemon.formats.tar import ArchivedFile
+from daemon.notes.folders.graph.save_base import text_before
 from daemon.notes.imports.changed_notes import TakenNote
 
 _MAX_OVERWRITTEN: Final = 16
@@ -257,6 +259,24 @@ def was_deleted_with(replica: Replica, entry: BaselineEntry, content: bytes) -> 
         return False
     digests = map(content_digest, past_contents(replica, node.key))
     return content_digest(content) in takewhile(entry.digest.__ne__, digests)
+
+
+def loaded_before_deletion(
+    replica: Replica, key: NodeKey, saved: bytes, since_ms: int
+) -> bytes | None:
+    """Return the base of a stale save, if other devices have edited its note since a
+    time and then deleted it. Whoever has deleted a note here may be starting it afresh.
+    """
+    node = any_node(replica, key)
+    if node is None or node.deleted_ms is None or is_marked(node) or was_moved(node):
+        return None
+    origin, is_own = origin_of(node), partial(changed_here, keys=[key])
+    if origin is None or is_mixture(node) or replica.read_store(is_own):
+        return None
+    last = next(past_contents(replica, key))
+    former = overwritten_contents(replica, origin.source, origin.item, since_ms)
+    base = text_before(saved, last, [content for content, _ in former])
+    return None if base == last else base
 
 
 def past_contents(replica: Replica, key: NodeKey) -> Iterator[bytes]:
