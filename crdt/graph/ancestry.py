@@ -8,13 +8,16 @@ from collections.abc import Sequence
 from typing import Annotated, Final
 
 import msgspec
+from msgspec.structs import replace
 
 from crdt.graph.moves import NoteRef
-from crdt.graph.origin import PROGRAM, item_tag
+from crdt.graph.origin import PROGRAM, is_erased, item_tag
 from crdt.graph.records import Metadata, Node
 from crdt.ids import NodeKey
 
 ANCESTRY: Final = f"{PROGRAM}ancestry"
+_ERASED_ANCESTRY: Final = f"{PROGRAM}erased ancestry"
+"""Names the shared note of an erased copy. It has no versions, and pairs no file."""
 MAX_VERSIONS: Final = 16
 _TAG_DIGITS: Final = 12
 
@@ -54,12 +57,25 @@ def version_tag(digest: bytes | str) -> str:
     return (digest if isinstance(digest, str) else digest.hex())[:_TAG_DIGITS]
 
 
-def ancestry_of(node: Node) -> Ancestry | None:
+def ancestry_of(node: Node, field: str = ANCESTRY) -> Ancestry | None:
     try:
-        return msgspec.convert(node.metadata.get(ANCESTRY), Ancestry)
+        return msgspec.convert(node.metadata.get(field), Ancestry)
     except msgspec.ValidationError:
         return None
 
 
 def with_ancestry(ancestry: Ancestry) -> Metadata:
     return {ANCESTRY: [*msgspec.structs.astuple(ancestry)]}
+
+
+def ancestry_to_keep(node: Node) -> Metadata:
+    """Return the metadata that keep a node's ancestor through an erasure."""
+    if (found := ancestry_of(node)) is None:
+        return {}
+    kept = replace(found, versions=[""], item="", former=[])
+    return {_ERASED_ANCESTRY: with_ancestry(kept)[ANCESTRY]}
+
+
+def erased_ancestry(node: Node) -> Ancestry | None:
+    """Return the ancestry that an erased node had, without versions and paths."""
+    return ancestry_of(node, _ERASED_ANCESTRY) if is_erased(node) else None

@@ -10,6 +10,7 @@ from typing import Final
 
 import msgspec
 
+from crdt.graph.ancestry import ancestry_to_keep
 from crdt.graph.derived import without_mark
 from crdt.graph.origin import (
     CONFLICT,
@@ -65,6 +66,7 @@ def erased_entries(
         # A concurrent edit brings the note back, and then it needs its file.
         label = origin.item.rpartition("/")[2].removesuffix(".md")[:255] or label
         metadata[ORIGIN] = msgspec.to_builtins(Origin(origin.source, origin.item))
+        metadata |= ancestry_to_keep(node)  # the shared note may outlive this one
     blank = msgspec.structs.replace(
         node,
         label=label,
