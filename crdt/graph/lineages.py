@@ -34,7 +34,7 @@ class LineageRecord(msgspec.Struct, frozen=True, array_like=True):
     key: NodeKey
     incarnations: tuple[str, ...]
     tags: tuple[str, ...]
-    """The `lineage_tags` of its former nodes."""
+    """The `lineage_tags` of its other shared nodes."""
 
 
 class Lineage(msgspec.Struct):

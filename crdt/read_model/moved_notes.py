@@ -91,13 +91,13 @@ def with_late_changes(
 
 
 def with_lineage_marks(connection: apsw.Connection, after: int | None) -> list[Node]:
-    """Return the erased nodes, and the visible ones that were moved or unshared.
+    """Return the erased and the unshared nodes, and the visible ones that were moved.
 
     It reads the feed of changes `after` a sequence; None means all nodes.
     """
-    is_marked = f"({_HAS_MARK} OR instr(metadata, '\"{ANCESTRY}\":['))"
+    is_unshared = f"instr(metadata, '\"{ANCESTRY}\":[')"
     was_erased = f"NOT ({NOT_ERASED}) OR instr(metadata, '\"{ERASURE_UNDONE}\":true')"
-    where = f"({was_erased} OR (+state = {VISIBLE} AND {is_marked}))"
+    where = f"({was_erased} OR {is_unshared} OR (+state = {VISIBLE} AND {_HAS_MARK}))"
     return _in_feed(connection, where, after)
 
 

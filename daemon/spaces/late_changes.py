@@ -121,6 +121,7 @@ class LateChanges:
                 if spaces[name].owner.replica.may_write:
                     await self._follow(name, spaces)
             await self._update_records(spaces)
+            await self.lineages.announce(spaces, self.records.graph)
 
     async def successor(self, notes: Iterable[NoteRef]) -> NoteRef | None:
         """Return the first of some notes that is visible, with its present key."""
@@ -135,9 +136,6 @@ class LateChanges:
     async def _update_records(self, spaces: Mapping[str, RunningSpace]) -> None:
         known, written = self.records.graph, await self.records.write(spaces)
         await self.records.read()
-        if any(each.target.space != PERSONAL for each in written):
-            await self.lineages.update(spaces, self.records.graph)
-            await self.lineages.announce(written, spaces)
         for each in (*written, *self.records.graph.diverged):
             self._due[each.source.space].add(each.source.key)
         if known is not self.records.graph and known.moves:

@@ -18,7 +18,7 @@ from crdt.graph.moves import PERSONAL, Move, MoveGraph, NoteRef, recording
 from crdt.graph.origin import has_left, was_erased_unaware
 from crdt.ids import DeviceId, NodeKey
 from crdt.read_model.moved_notes import count_records, read_records, with_lineage_marks
-from crdt.read_model.past.node_past import UNDO_REQUEST
+from crdt.read_model.past.node_past import MONTH_MS, UNDO_REQUEST
 from crdt.replica.replica import Replica
 from crdt.store.change_feed import LAST_SEQUENCE
 from daemon.spaces.open_space import RunningSpace
@@ -61,7 +61,7 @@ class SpaceMarks:
         erased = {each.key for each in nodes if was_erased_unaware(each)} - self.erased
         unshared = {
             note: (ancestry, node.updated_ms)
-            for note, node in visible.items()
+            for note, node in notes.items()
             if note not in self.unshared and not replica.is_shared
             if (ancestry := ancestry_of(node)) and ancestry.incarnations
         }
@@ -85,6 +85,7 @@ class PersonLineages:
         """This device's id in a space changes with its store."""
         self.state: object = None
         """It changes with the records and marks, also if the lineages stay equal."""
+        self._announced: object = None
 
     async def update(
         self, spaces: Mapping[str, RunningSpace], graph: MoveGraph
@@ -108,25 +109,45 @@ class PersonLineages:
             yield Move(time_ms, ancestry.note, note)
 
     async def announce(
-        self, moves: Sequence[Move], spaces: Mapping[str, RunningSpace]
+        self, spaces: Mapping[str, RunningSpace], graph: MoveGraph
     ) -> None:
-        """Record the former shared nodes of moved notes in their new shared spaces.
+        """Write the records that members lack to see that they have a note twice.
 
-        Members who moved the same notes then see that they have them twice.
+        Any own device may: of two concurrent moves, neither knows of the other.
         """
-        of_note = {note: each for each in self.all for note in each.notes}
-        keys, records = _keys(spaces), defaultdict[str, list[LineageRecord]](list)
-        for move in moves:
-            to, lineage = move.target, of_note.get(move.target, Lineage())
-            former = (e for e in lineage.notes if e.space in keys and not e.is_same(to))
-            own = [tag for e in former for tag in lineage_tags(keys[e.space], e)]
-            if own and to.space in keys:
+        await self.update(spaces, graph)
+        if (state := self.state) == self._announced:
+            return
+        since_ms = spaces[PERSONAL].wall_ms() - MONTH_MS
+        due = defaultdict[str, list[LineageRecord]](list)
+        recorded = defaultdict[NoteRef, set[str]](set)
+        for name, marks in self.marks.items():
+            for each in marks.records:
+                recorded[NoteRef(name, each.key, each.incarnations)].update(each.tags)
+        for note, lineage, own in self._shared_ends(_keys(spaces), graph, since_ms):
+            if not recorded[note].issuperset(own[:_MOST_TAGS]):
                 tags = (*dict.fromkeys((*own, *sorted(lineage.tags))),)[:_MOST_TAGS]
-                record = LineageRecord(move.time_ms, to.key, to.incarnations, tags)
-                records[to.space].append(record)
-        for name, some in records.items():
+                time_ms = lineage.notes[note]
+                record = LineageRecord(time_ms, note.key, note.incarnations, tags)
+                due[note.space].append(record)
+        for name, records in due.items():
             space = spaces[name]
-            await space.owner.run(partial(_write, some, space.wall_ms()))
+            await space.owner.run(partial(_write, records, space.wall_ms()))
+        self._announced = state
+
+    def _shared_ends(
+        self, keys: Mapping[str, bytes], graph: MoveGraph, since_ms: int
+    ) -> Iterator[tuple[NoteRef, Lineage, list[str]]]:
+        """Yield each shared node at which the person's recent moves end, with its
+        lineage, and the tags of the other shared nodes in that.
+        """
+        targets = {each.target for each in graph.moves if each.time_ms > since_ms}
+        for lineage in self.all:
+            shared = [each for each in lineage.notes if each.space in keys]
+            for note in (e for e in shared if e in targets and not graph.moves_of(e)):
+                others = (each for each in shared if not each.is_same(note))
+                tags = [tag for e in others for tag in lineage_tags(keys[e.space], e)]
+                yield note, lineage, tags
 
     def _grouped(
         self, spaces: Mapping[str, RunningSpace], moves: Sequence[Move]

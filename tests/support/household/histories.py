@@ -31,6 +31,8 @@ class Edit:
     """Lines of which the product decides, as when it is told to settle a conflict."""
     relinked: frozenset = frozenset()
     """Lines in which the product updates a link."""
+    is_of_copy: bool = False
+    """Whether its person has unshared the folder. The space keeps a note of its own."""
     is_stale: bool = False
     is_erasure: bool = False
     is_with_folder: bool = False

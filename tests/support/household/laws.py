@@ -3,7 +3,7 @@
 - Text. A note has exactly the lines that nobody removed, once and as written, or a
   listed conflict names the difference. Deleted and erased notes stay away.
 - Identity. One note has one file, at a place where somebody put it, or a notice names
-  both.
+  both. An unsharing makes two notes.
 - Quiet. Acts that do not contradict each other raise no conflict and no question.
 - Audience. A member has only lines that a person put into a file that was shared then.
 - Truth. When all is well, the folders are equal, with their attachments. A conflict
@@ -130,8 +130,10 @@ def _check_merged(history, found, file):
 
 
 def check_identity(history, found):
+    moves = [e for e in history.edits if e.is_of_copy and e.changes("top")]
     for file in found.files:
-        own = found.of(file.person)
+        kept = {each.before.top for each in moves if each.person != file.person}
+        own = [each for each in found.of(file.person) if each.top not in kept]
         if len(own) > 1 + history.copies_kept:
             require({*own} <= found.named, "identity: two files", found)
         elif not (found.has_copies or history.copies_kept or file in found.named):

@@ -116,6 +116,8 @@ class Model:
         """Record and return one edit. `left_out` are the notes that are ignored."""
         shared = (bool(e) and self._is_shared(computer, e.top) for e in (before, after))
         edit = Edit(computer, before, after, *shared, self._absences(), **details)
+        if before and before.top in self.unsteady:
+            edit.is_of_copy = edit.person not in self.members[before.top]
         history = self.history_of(before or after)
         history.edits.append(edit)
         for line in sorted(edit.added):
