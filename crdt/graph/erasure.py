@@ -16,10 +16,13 @@ from crdt.graph.origin import (
     CONFLICT,
     MOVED,
     ORIGIN,
+    PROGRAM,
     Origin,
     as_become,
     as_erased,
     became,
+    incarnations,
+    is_erased,
     moved_to,
     origin_of,
 )
@@ -46,6 +49,19 @@ PLAIN_MARKER: Final = f'[0,0,"{NO_SCRUB}"]'
 """An erasure marker that requests no scrub, and only flags its shard as erased from."""
 _OF_HANDOVERS: Final = ("h.", "g.", "j")
 _METADATA: Final = "m."
+_INCARNATIONS: Final = f"{PROGRAM}incarnations"
+
+
+def last_incarnations(node: Node) -> tuple[str, ...]:
+    """Return the `incarnations` of a node; of an erased one, those from before.
+
+    A device may notice only after the erasure that the note's file has moved.
+    """
+    match node.metadata.get(_INCARNATIONS):
+        case [_, *_] as tags if is_erased(node):
+            return (*map(str, tags),)
+        case _:
+            return incarnations(node)
 
 
 def erased_entries(
@@ -67,6 +83,7 @@ def erased_entries(
         label = origin.item.rpartition("/")[2].removesuffix(".md")[:255] or label
         metadata[ORIGIN] = msgspec.to_builtins(Origin(origin.source, origin.item))
         metadata |= ancestry_to_keep(node)  # the shared note may outlive this one
+        metadata[_INCARNATIONS] = [*last_incarnations(node)]
     blank = msgspec.structs.replace(
         node,
         label=label,

@@ -14,10 +14,10 @@ from msgspec.structs import replace
 
 from crdt.errors import RefusedError
 from crdt.graph.commands import AdoptConflicts, Executable, TrashMoved
+from crdt.graph.erasure import last_incarnations
 from crdt.graph.moves import NoteRef
 from crdt.graph.origin import (
     became,
-    incarnations,
     is_erased_unaware,
     item_in,
     origin_of,
@@ -113,7 +113,8 @@ def departure_of(
     digest, content = (older[0].digest, older[1]) if older else (now.digest, None)
     if is_erased_unaware(now.node):
         digest, content = b"", None
-    return Departure(incarnations(now.node), now_ms, now.item, digest, content=content)
+    tags = last_incarnations(now.node)
+    return Departure(tags, now_ms, now.item, digest, content=content)
 
 
 def present_node(replica: Replica, note: NoteRef) -> Node | None:
