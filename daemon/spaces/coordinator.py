@@ -242,6 +242,8 @@ class SpaceCoordinator(MeshListener):
                 self._news += 1  # a busy folder is skipped, and may be idle again soon
             await _guarded(self._arrange(space, found), found)
         await _guarded(self._follow_moves(), reported.setdefault(PERSONAL, []))
+        if self._state() != state:
+            self._news += 1  # as above
         with suppress(FractalityError):  # the next step tries again
             await self._reserve_paths()
         if is_recovering:
