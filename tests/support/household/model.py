@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from dataclasses import dataclass, field
-from itertools import combinations, product
+from itertools import combinations, permutations, product
 from posixpath import basename
 
 from tests.support.household import laws, severity
@@ -382,7 +382,8 @@ class Model:
             for note in sorted(new.keys() - former):
                 histories = self._histories_of(note)
                 require(
-                    any(e.has_contradiction() for e in histories),
+                    any(e.has_contradiction() for e in histories)
+                    or self._has_got_second_file(person, note, view),
                     "quiet: a needless conflict",
                     self._with_edits(new[note], note),
                 )
@@ -401,6 +402,19 @@ class Model:
                     "truth: a conflict is gone",
                     self._with_edits(conflict, note),
                 )
+
+    def _has_got_second_file(self, person, note, view):
+        """Whether the partner has shared a copy of a note that a person has privately.
+        No member may take that away, so only a notice can tell of the two.
+        """
+        tops = [folder_of(e[0]) for e in view.files.items() if self.note_in(*e) == note]
+        histories = self._histories_of(note)
+        return len(tops) > 1 and any(
+            edit.is_shared and not edit.was_shared and edit.changes("top")
+            for own, other in permutations(histories, 2)
+            if {each.person for each in own.bases} == {person}
+            for edit in other.edits_of(PARTNER[person])
+        )
 
     def _has_stayed_behind(self, history, files):
         """Whether a note has moved to another space, and is still in the first too."""
