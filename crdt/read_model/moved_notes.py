@@ -20,6 +20,7 @@ from crdt.ids import KEY_END, NodeKey
 from crdt.index.graph_index import TRASHED, VISIBLE
 from crdt.read_model.rows import NODE_COLUMNS, to_node
 from crdt.store.devices import OWN_DEVICE
+from crdt.store.sources.departures import read_pending
 
 _HAS_MARK: Final = f"instr(metadata, '\"{MOVED}\":[')"
 _RECORDS: Final = "FROM node WHERE key > ?1 AND key < ?1 || ?2"
@@ -41,6 +42,11 @@ def read_records[Record](
 
 def read_moves(connection: apsw.Connection) -> list[Move]:
     return read_records(connection, MOVES, Move)
+
+
+def has_moves(connection: apsw.Connection) -> bool:
+    """Whether a store has the record of a move, or a departure that awaits one."""
+    return bool(count_records(connection) or read_pending(connection))
 
 
 def moved_nodes(connection: apsw.Connection) -> list[Node]:

@@ -10,6 +10,9 @@ from aiohttp import web
 
 from crdt.errors import ConflictError
 from crdt.graph.commands import DeleteNode
+from crdt.graph.records import Node
+from crdt.read_model.graph_view import body_text
+from crdt.replica.replica import Replica
 from daemon.access.programs import NotGrantedError
 from daemon.api import shapes
 from daemon.api.routing import Call, json_response, route
@@ -119,13 +122,16 @@ async def _settle(call: Call, pair: Duplicate, keep: str) -> None:
 
 
 async def _shown(call: Call, note: PlacedNote) -> DuplicateNote:
+    text = await _space_of(call, note).owner.run(partial(_text, note.node))
+    return DuplicateNote(note.space or None, note.node.key, note.path, text)
+
+
+def _text(node: Node, replica: Replica) -> str | None:
     from daemon.notes.folders.graph.departures import version_of  # slow to load
 
-    key = note.node.key
-    now = await _space_of(call, note).owner.run(partial(version_of, key=key))
-    content = None if now is None else now.content
-    text = None if content is None else content.decode(errors="replace")
-    return DuplicateNote(note.space or None, key, note.path, text)
+    if (now := version_of(replica, node.key)) is None:
+        return None if node.type == "file" else body_text(replica, node.key)
+    return None if now.content is None else now.content.decode(errors="replace")
 
 
 def _space_of(call: Call, note: PlacedNote) -> RunningSpace:

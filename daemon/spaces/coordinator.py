@@ -18,6 +18,7 @@ from typing import TYPE_CHECKING, Any, Final
 from crdt.errors import FractalityError, StoreError
 from crdt.graph.moves import PERSONAL
 from crdt.graph.records import SHARED_STATE_KEY, UNLISTED, Node
+from crdt.read_model.moved_notes import has_moves
 from crdt.replica.results import Committed
 from crdt.store.space_state import read_local_spaces
 from daemon.core.faults import logged
@@ -78,6 +79,7 @@ class SpaceCoordinator(MeshListener):
         """The files that an interrupted move has left behind."""
         self._left = frozenset[str]()
         """The spaces that notes have moved out of, whose changes may have to follow."""
+        self._has_moves = False
 
     async def begin(self, personal: RunningSpace, spaces: SharedSpaces[Any]) -> None:
         """Load the person's records and this device's state of their shared spaces."""
@@ -155,6 +157,7 @@ class SpaceCoordinator(MeshListener):
             found += missing_folders(self.person, space)
             found += await stray_folders(self.person, space)
             found += [each async for each in self._folders.missing_embeds(space)]
+        if space is not None and (space.notes_folders.paths or self._has_moves):
             found += await self._folders.left_behind(space)
         return found
 
@@ -164,7 +167,7 @@ class SpaceCoordinator(MeshListener):
         found = await stray_folders(person, person.personal)
         found += (*self._reported.get(PERSONAL, ()), *self._stayed)
         found += await half_moved(person)
-        if self._has_shared_files():
+        if self._may_have_moves():
             found += await self._folders.left_behind(person.personal)
         return found
 
@@ -179,12 +182,12 @@ class SpaceCoordinator(MeshListener):
     @property
     def duplicates(self) -> Duplicates | None:
         """Finds the notes that the person has twice; None if there can be none."""
-        return self._folders.duplicates if self._has_shared_files() else None
+        return self._folders.duplicates if self._may_have_moves() else None
 
-    def _has_shared_files(self) -> bool:
-        """Whether a shared space has a notes folder here, or had one in a vault."""
-        spaces, unshared = self.person.spaces.opened, self.person.unshared
-        return bool(unshared) or any(each.notes_folders.paths for each in spaces)
+    def _may_have_moves(self) -> bool:
+        """Whether notes have moved between spaces, or their files may have."""
+        has_folders = any(e.notes_folders.paths for e in self.person.spaces.opened)
+        return self._has_moves or has_folders or bool(self.person.unshared)
 
     @cached_property
     def _folders(self) -> VaultFolders:
@@ -294,7 +297,13 @@ class SpaceCoordinator(MeshListener):
             found += await self._folders.step(space_id, space)
 
     async def _follow_moves(self) -> None:
-        if self._has_shared_files() and is_admitted(self.person.personal):
+        shared = self.person.spaces.opened
+        for each in (self.person.personal, *shared) if shared else ():
+            if not self._has_moves:
+                self._has_moves = await each.owner.run(
+                    lambda e: e.read_store(has_moves)
+                )
+        if self._may_have_moves() and is_admitted(self.person.personal):
             await self._folders.changes.step()
             self._left = self._folders.changes.records.graph.spaces
 

@@ -1,5 +1,7 @@
 """A note that moves have left in two places is named, compared and settled."""
 
+import pytest
+
 from tests.support.daemons.daemons import wait_until
 from tests.support.daemons.households import (
     codes,
@@ -12,6 +14,7 @@ from tests.support.daemons.households import (
     vault,
     wait_calm,
 )
+from tests.support.daemons.spaces import in_space, new_space
 from tests.system.test_late_changes import NOTE, move, pause
 from tests.system.test_sharing import two_computers
 
@@ -90,6 +93,35 @@ def test_a_member_sees_that_another_has_moved_the_same_note():
         assert settle(ada, pair, shared) == 204
         wait_until(lambda: {*files_of(ada)} == {"family/old/Dose.md", "family/List.md"})
         assert not duplicates(ada)
+
+
+@pytest.mark.parametrize("has_folders", [True, False])
+def test_a_move_by_request_gives_a_lineage(has_folders):
+    """`space move` and the web app use this route, also for a note without a file."""
+    with household() as house:
+        if has_folders:
+            ada, desk = two_computers(house, FILES)
+            space = share(ada)
+        else:
+            ada = house.first("ada")
+            desk, space = house.further(ada, "desk"), new_space(ada)
+            ada.api.request("PUT", "/v1/nodes/Dose", {"label": "Dose"})
+            ada.api.request("PUT", "/v1/nodes/Dose/body", content=NOTE(2).encode())
+        wait_until(
+            lambda: in_space(desk, space).request("GET", "/v1/status").status == 200
+        )
+        wait_calm(ada, desk)
+        pause(desk, is_paused=True)
+        run(ada, "space", "move", "Dose", "--to", space)
+        desk.api.request("PUT", "/v1/nodes/Dose/body", content=NOTE(3).encode())
+
+        pause(desk, is_paused=False)
+
+        wait_until(lambda: duplicates(ada) and duplicates(desk))
+        (pair,) = duplicates(desk)
+        assert [pair] == duplicates(ada)
+        assert (pair["first"]["text"], pair["second"]["text"]) == (NOTE(2), NOTE(3))
+        assert "attention.edited_while_moved" in codes(ada) & codes(desk)
 
 
 def test_every_computer_names_a_note_that_has_outlived_its_erasure():

@@ -41,7 +41,7 @@ from crdt.graph.commands import (
 from crdt.graph.conflict_copies import copy_mark
 from crdt.graph.derived import is_derived
 from crdt.graph.moves import PERSONAL, NoteRef
-from crdt.graph.origin import origin_of, shown_metadata
+from crdt.graph.origin import incarnations, origin_of, shown_metadata
 from crdt.graph.placements import without_claims
 from crdt.graph.records import DEFAULT_EDGE_TYPE, OTHER_VERSION, TOPIC_TYPE, Edge, Node
 from crdt.graph.sibling_order import ORDER, edge_rank
@@ -54,7 +54,7 @@ from crdt.read_model.past.undo_plan import StoredGraph
 from crdt.read_model.rows import read_edges
 from crdt.replica.replica import Replica
 from crdt.store.database import Connection
-from crdt.store.sources.departures import write_departure
+from crdt.store.sources.departures import Departure, write_departure
 from crdt.store.space_state import BegunMove
 from daemon.access.programs import NotGrantedError
 from daemon.api.graph.batch import REQUEST_BYTES
@@ -161,8 +161,13 @@ async def move_to_space(call: Call, body: MoveTarget) -> web.Response:
         for note in found.notes:
             new, text = keys[note.node.key], f"{note.node.label}\n{note.text}"
             await target.wikilinks.link_new(new, text, request, placeholders=False)
-    successor = NoteRef.of(body.to if target.is_shared else PERSONAL, copy)
-    await _trash_original(source, found, begun, successor)
+        name = body.to if target.is_shared else PERSONAL
+        successors = await target.owner.run(
+            partial(
+                _successors, name, {e: keys[e] for e in (key, *(e.key for e in files))}
+            )
+        )
+    await _trash_original(source, found, begun, successors)
     if vault and before and after and before.part.vault == after.part.vault:
         from daemon.notes.link_tracking.vault_moves import MovedFile  # slow to load
 
@@ -170,13 +175,23 @@ async def move_to_space(call: Call, body: MoveTarget) -> web.Response:
     return json_response(msgspec.structs.replace(moved, key=keys[key]))
 
 
+def _successors(
+    space: str, keys: Mapping[NodeKey, NodeKey], replica: Replica
+) -> dict[NodeKey, NoteRef]:
+    nodes = {former: any_node(replica, key) for former, key in keys.items()}
+    return {former: NoteRef.of(space, node) for former, node in nodes.items() if node}
+
+
 async def _trash_original(
-    source: Service, copied: _Map, move: BegunMove, successor: NoteRef
+    source: Service,
+    copied: _Map,
+    move: BegunMove,
+    successors: Mapping[NodeKey, NoteRef],
 ) -> None:
     to = "" if source.is_shared else move.target
     try:
         await source.owner.run(
-            lambda e: _trash(e, copied, to, successor, source.wall_ms())
+            lambda e: _trash(e, copied, to, successors, source.wall_ms())
         )
     except StoreError as error:
         message = Message(
@@ -409,7 +424,11 @@ def _own_files(replica: Replica, copied: _Map) -> list[NodeKey]:
 
 
 def _trash(
-    replica: Replica, copied: _Map, space: str, successor: NoteRef, now_ms: int
+    replica: Replica,
+    copied: _Map,
+    space: str,
+    successors: Mapping[NodeKey, NoteRef],
+    now_ms: int,
 ) -> None:
     from daemon.notes.folders.graph.departures import departure_of, version_of  # slow
 
@@ -425,14 +444,17 @@ def _trash(
     ]
     if replica.is_shared:
         commands += (TrashMoved(each, space) for each in _own_files(replica, copied))
-    version = version_of(replica, key)
+    departures: dict[NodeKey, Departure] = {}
+    for each in successors.keys() & {each.key for each in commands}:
+        if version := version_of(replica, each):
+            departures[each] = departure_of(version, now_ms)
+        elif node := any_node(replica, each):  # without a file, only the record is due
+            departures[each] = Departure(incarnations(node), now_ms, "", b"")
 
     def depart(store: Connection, _: object) -> None:
-        if version is not None:
-            left = msgspec.structs.replace(
-                departure_of(version, now_ms), target=successor
-            )
-            write_departure(store, key, left, is_pending=True)
+        for former, each in departures.items():
+            left = msgspec.structs.replace(each, target=successors[former])
+            write_departure(store, former, left, is_pending=True)
 
     for outcome in replica.apply(commands, now_ms, os.urandom(REQUEST_BYTES), depart):
         if isinstance(outcome, RefusedError):
