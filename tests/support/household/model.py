@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from dataclasses import dataclass, field
-from itertools import combinations, permutations, product
+from itertools import combinations, product
 from posixpath import basename
 
 from tests.support.household import laws, severity
@@ -404,16 +404,14 @@ class Model:
                 )
 
     def _has_got_second_file(self, person, note, view):
-        """Whether the partner has shared a copy of a note that a person has privately.
-        No member may take that away, so only a notice can tell of the two.
+        """Whether the partner has moved a note to a shared folder, while a person has
+        it privately. No member may take that file away, so a notice must name both.
         """
-        tops = [folder_of(e[0]) for e in view.files.items() if self.note_in(*e) == note]
-        histories = self._histories_of(note)
-        return len(tops) > 1 and any(
-            edit.is_shared and not edit.was_shared and edit.changes("top")
-            for own, other in permutations(histories, 2)
-            if {each.person for each in own.bases} == {person}
-            for edit in other.edits_of(PARTNER[person])
+        tops = {folder_of(e[0]) for e in view.files.items() if self.note_in(*e) == note}
+        return bool(tops - self._shared_folders) and any(
+            edit.changes("top") and edit.after.top in tops & self._shared_folders
+            for history in self._histories_of(note)
+            for edit in history.edits_of(PARTNER[person])
         )
 
     def _has_stayed_behind(self, history, files):
