@@ -16,6 +16,8 @@ import msgspec
 
 from crdt.errors import InvalidError, RefusedError
 from crdt.graph.events import LOCAL, Event
+from crdt.graph.lineages import LINEAGE_RECORDS
+from crdt.graph.moves import MOVES
 from crdt.graph.origin import NOT_ERASED, is_erased
 from crdt.graph.records import Node
 from crdt.ids import format_id
@@ -40,6 +42,7 @@ _ENTRIES: Final = f"""
     FROM main.node AS changed INDEXED BY node_by_sequence
     WHERE feed_sequence > :after AND feed_sequence <= :last AND {_IS_SEEN}
     AND (state = {VISIBLE} OR feed_sequence > :start)
+    AND key NOT GLOB '{MOVES}/*' AND key NOT GLOB '{LINEAGE_RECORDS}/*'
     UNION ALL
     SELECT sequence, changed.id, key,
     iif(sequence = feed_sequence AND state = {TRASHED}, state, {GHOST}), NULL
@@ -57,7 +60,7 @@ _ENTRIES: Final = f"""
     ORDER BY 1 LIMIT :limit
 """
 """SQL for a page of the feed. A node that left the reader's scope is reported as
-absent, unless it left by an erasure.
+absent, unless it left by an erasure. The records of moves are no notes.
 """
 _TIMELINE: Final = f"""
     SELECT secret, ifnull(
