@@ -202,7 +202,8 @@ class _BlockMerge:
         found = added - self._elsewhere
         found |= {e for e in removed if e.key.strip() != own.origins[e].key.strip()}
         above = removed & {above for each in found for above in each.ancestors()}
-        found |= {each for each in above if not self._is_dissolved(side, each)}
+        if other.blocks:  # else the text may be erased, and only edits may return
+            found |= {each for each in above if not self._is_dissolved(side, each)}
         return sorted(found - self._elsewhere, key=lambda each: each.index)
 
     def _is_dissolved(self, side: int, heading: TextBlock) -> bool:

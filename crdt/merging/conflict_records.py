@@ -18,7 +18,7 @@ import msgspec
 
 from crdt.graph.origin import CONFLICT
 from crdt.graph.records import Metadata
-from crdt.merging.line_difference import hunks
+from crdt.merging.line_difference import Hunk, hunks
 from crdt.merging.merge_check import is_same_line
 from crdt.merging.results import (
     MergedText,
@@ -34,6 +34,9 @@ MAX_RECORD_BYTES: Final = 48 * 1024
 """The size limit for all conflict records of one node together."""
 _MAX_CANDIDATES: Final = 16
 _NAME: Final = re.compile(re.escape(CONFLICT) + "[0-9a-f]{12}")
+_VALUES: Final = re.compile(r"[\W\d]++")
+_SHORT: Final = 8
+"""Lines with no more letters are equal by chance."""
 _PLACEHOLDER: Final = "|\0 conflict0000|\n"
 """A line that nobody has written, and that can stand in a table."""
 type ConflictKind = Literal["edits", "stale_save"]
@@ -299,12 +302,40 @@ def differences(text: str, other: str) -> Iterator[TextConflict]:
     """Yield a conflict for each passage whose words differ in another text."""
     lines, others = (lines_of(with_line_end(each)) for each in (text, other))
     at = start = 0
-    for hunk in hunks(lines, others):
+    for hunk in _with_whole_moves(hunks(lines, others), lines, others):
         start, at = start + sum(map(len, lines[at : hunk.start])), hunk.start
         passage = "".join(lines[hunk.start : hunk.end])
         replacement = "".join(others[hunk.new_start : hunk.new_end])
         if passage.split() != replacement.split():
             yield TextConflict(start, passage, (passage, replacement))
+
+
+def _with_whole_moves(
+    found: Sequence[Hunk], lines: Sequence[str], others: Sequence[str]
+) -> Iterator[Hunk]:
+    """Join the hunks between which a line has moved, perhaps with another value.
+
+    Choosing a side in only one of them would double that line, or lose it.
+    """
+
+    def wordings(some: Sequence[str]) -> set[str]:
+        return {words for each in some if len(words := _VALUES.sub("", each)) > _SHORT}
+
+    ends = [
+        (wordings(lines[e.start : e.end]), wordings(others[e.new_start : e.new_end]))
+        for e in found
+    ]
+    last = [
+        {each: at for at, (old, new) in enumerate(ends) for each in old - new},
+        {each: at for at, (old, new) in enumerate(ends) for each in new - old},
+    ]
+    first = reach = 0
+    for at, (old, new) in enumerate(ends):
+        moved = (*map(last[1].get, old - new), *map(last[0].get, new - old))
+        reach = max(reach, at, *filter(None, moved))
+        if reach == at:
+            yield found[first]._replace(end=found[at].end, new_end=found[at].new_end)
+            first = at + 1
 
 
 def _meet(one: TextConflict, two: TextConflict) -> bool:

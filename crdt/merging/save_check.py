@@ -11,7 +11,7 @@ Rules of this file:
 
 import re
 from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Hashable, Iterator, Sequence
 from difflib import SequenceMatcher
 from enum import Enum, auto
 from itertools import pairwise, takewhile
@@ -67,7 +67,7 @@ def unseen_canvas(saved: bytes, held: bytes, former: Sequence[bytes]) -> bytes |
     return _base(saved, former, judge)
 
 
-def _base[Text: (str, bytes)](
+def _base[Text: Hashable](
     saved: Text, former: Sequence[Text], judge: Callable[[Text], tuple[_Verdict, int]]
 ) -> Text | None:
     """Return the nearest text that was replaced after all that a save has seen."""
@@ -87,7 +87,10 @@ def _judge_text(
     old: str, new: str, saved: str, is_usual: Callable[[str], bool]
 ) -> tuple[_Verdict, int]:
     """Return the verdict on the change from `old` to `new`, and a save's distance."""
-    texts = [["", *_words(each), ""] for each in _without_common_ends(old, new, saved)]
+    old, new, saved = _without_common_ends(old, new, saved)
+    texts = [
+        ["", *_words(each), ""] for each in (old, new, _without_own(old, new, saved))
+    ]
     before, after, own = map(Counter, texts)
     pairs_before, pairs_after, own_pairs = (Counter(pairwise(e)) for e in texts)
     added, removed = after - before, before - after
@@ -107,6 +110,20 @@ def _judge_text(
         return _Verdict.UNKNOWN, 0
     distance = (pairs_before - own_pairs) + (own_pairs - pairs_before)
     return _Verdict.TAKEN_BACK, distance.total()
+
+
+def _without_own(old: str, new: str, saved: str) -> str:
+    """Return a save without its new lines, which may have an old value by chance."""
+    known, lines = {*_words(old), *_words(new)}, saved.splitlines()
+    former = [{*_words(e)} for e in {*old.splitlines()} - {*new.splitlines()}]
+
+    def is_own(words: set[str]) -> bool:
+        is_new = 2 * len(words & known) < len(words)
+        return is_new and all(2 * len(words & each) < len(each) for each in former)
+
+    if len(former) > _COMPARED:
+        return saved
+    return "\n".join(each for each in lines if not is_own({*_words(each)}))
 
 
 def _has_new_line(old: str, new: str, saved: str) -> bool:

@@ -13,7 +13,7 @@ import msgspec
 from crdt.graph.ancestry import ANCESTRY
 from crdt.graph.commands import PutUnlisted
 from crdt.graph.lineages import Lineage
-from crdt.graph.moves import PERSONAL, Move, NoteRef
+from crdt.graph.moves import PERSONAL, NoteRef
 from crdt.graph.origin import as_separate, has_left, origin_of, was_erased_unaware
 from crdt.graph.records import Node
 from crdt.read_model.graph_view import any_node, visible_node
@@ -35,7 +35,7 @@ _MOVED_TWICE_FIX: Final = Message(
 )
 _ERASED: Final = Message(
     "attention.erased_while_moved",
-    "it was erased in the space that it came from, but not here",
+    "it was erased in another space, but not here",
 )
 _ERASED_FIX: Final = Message(
     "attention.erased_while_moved.fix", "If it should be gone, erase it here too."
@@ -69,8 +69,8 @@ class Duplicates:
         self._state: object = None
         self._split: list[Lineage] = []
         """The lineages with several nodes that the note is not known to have left."""
-        self._erased: list[Move] = []
-        """The moves whose former nodes were erased."""
+        self._erased: list[tuple[NoteRef, Lineage]] = []
+        """The erased nodes that have a lineage."""
 
     async def find(self) -> list[Duplicate]:
         """Return the duplicates. After a month, the two count as separate notes, unless
@@ -110,15 +110,28 @@ class Duplicates:
         return False
 
     async def _outliving(self) -> list[PlacedNote]:
-        """Return the successors of notes that were erased while they were moved."""
+        """Return the visible nodes of notes that were erased at another place."""
         spaces, graph = await self._update(), self._changes.records.graph
+        unshared = {(each.space, each.source) for each in self._person.unshared}
         found, since_ms = list[PlacedNote](), self._since_ms()
-        for move in (each for each in self._erased if each.time_ms > since_ms):
-            space = spaces.get(move.source.space)
-            read = partial(any_node, key=move.source.key)
-            node = await space.owner.run(read) if space else None
-            if node and was_erased_unaware(node):
-                found += await self._placed(graph.successors(move.target), spaces)
+
+        async def node_of(note: NoteRef) -> Node | None:
+            space, read = spaces.get(note.space), partial(any_node, key=note.key)
+            return await space.owner.run(read) if space else None
+
+        for note, lineage in self._erased:
+            node = await node_of(note) if lineage.time_ms > since_ms else None
+            if node is None or not was_erased_unaware(node):
+                continue
+            # An emptied trash leaves no origin. It may have held a settled duplicate.
+            origin = origin_of(node)
+            is_in_vault = origin and (note.space, origin.source) not in unshared
+            for each in lineage.notes if is_in_vault or graph.moves_of(note) else ():
+                # Only the note itself gets the key again that it has left.
+                left = await node_of(each) if graph.moves_of(each) else None
+                if (each.space, each.key) != (note.space, note.key):
+                    now = NoteRef.of(each.space, left) if left else each
+                    found += await self._placed([now], spaces)
         return found
 
     async def _update(self) -> Mapping[str, RunningSpace]:
@@ -132,9 +145,10 @@ class Duplicates:
             left.update(each.note for each in unshared if each.unshared in requests)
             self._split = [*self._with_several_ends(left)]
             self._erased = [
-                each
-                for each in sorted(graph.moves)
-                if (of := marks.get(each.source.space)) and each.source.key in of.erased
+                (note, each)
+                for each in changes.lineages.all
+                for note in each.notes
+                if (of := marks.get(note.space)) and note.key in of.erased
             ]
             self._state = state
         return spaces

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
 from typing import Final
 
-from crdt.graph.ancestry import Ancestry, ancestry_of
+from crdt.graph.ancestry import Ancestry, ancestry_of, erased_ancestry
 from crdt.graph.lineages import (
     LINEAGE_RECORDS,
     Lineage,
@@ -63,7 +63,8 @@ class SpaceMarks:
             note: (ancestry, node.updated_ms)
             for note, node in notes.items()
             if note not in self.unshared and not replica.is_shared
-            if (ancestry := ancestry_of(node)) and ancestry.incarnations
+            if (ancestry := (ancestry_of if note in visible else erased_ancestry)(node))
+            if ancestry.incarnations
         }
         count = replica.read_store(partial(count_records, field=LINEAGE_RECORDS))
         if revived or erased or unshared or count != self._records:

@@ -657,7 +657,7 @@ class FolderCycle:
             is_read_only=self._deps.is_read_only(),
             refused=self._writes.refused,
             verdicts=verdicts,
-            visited=vault.visited() if verdicts.renamed else (),
+            visited=vault.visited() if verdicts.renamed or nodes.absent else {},
             heirs=self._graph.heirs(nodes.absent) if has_new or new else {},
             erased=erased,
             has=self._disk.has,

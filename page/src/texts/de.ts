@@ -2204,7 +2204,7 @@ export const messages: MessageTable = {
   "attention.edited_while_moved.fix": "Kopiere in die verschobene Notiz, was dorthin gehört. Lösche dann diese.",
   "attention.embeds": "die Mitglieder sehen {count} der Dateien nicht, die seine Notizen einbetten, etwa {name}",
   "attention.embeds.fix": "Zum Auflisten und Aufnehmen: fractality space share {path}",
-  "attention.erased_while_moved": "sie wurde in dem Bereich, aus dem sie kam, endgültig gelöscht, aber nicht hier",
+  "attention.erased_while_moved": "sie wurde in einem anderen Bereich endgültig gelöscht, aber nicht hier",
   "attention.erased_while_moved.fix": "Wenn sie verschwinden soll, lösche sie auch hier endgültig.",
   "attention.fault": "ein interner Fehler ({errors}) hat eine Verbindung oder eine Übertragung beendet",
   "attention.fault.fix": "Es wird erneut versucht. Das ist ein Programmfehler: Bitte melde ihn, mit dem Protokoll.",

@@ -50,7 +50,7 @@ from daemon.notes.folders.graph.folder_source import FolderSource
 from daemon.notes.folders.graph.node_modes import NEW_FILE, NodeModes
 from daemon.notes.folders.graph.remarks import Remarks
 from daemon.notes.folders.graph.save_base import base_for_changed_note
-from daemon.notes.folders.graph.stale_saves import SaveOrigin, StaleSaves
+from daemon.notes.folders.graph.stale_saves import OPEN_MS, SaveOrigin, StaleSaves
 from daemon.notes.folders.graph.unseen_conflicts import UnseenConflicts
 from daemon.notes.folders.in_owner import InOwner
 from daemon.notes.folders.note_paths import item_at, marked_path
@@ -264,7 +264,7 @@ class FileIntake:
         taken = notes.take(file, own, agreed.node if agreed else None)
         held = None if agreed is None else self._source.content(replica, agreed)
         save = None if held is None else self._origin_of(replica, read, held)
-        base = None if save is None else save.base
+        base = save.base if save else self._base_of_new(replica, read, taken.key)
         is_stale = base != held  # the editor saved over changes it had not seen
         said = SaidItem(source=self._source.name, item=item)
         if base is not None:
@@ -284,6 +284,17 @@ class FileIntake:
             )
         found = _agreement(read, taken.key, item, agreed)
         return _Staged(read, found, commands, taken.placeholders, is_alone)
+
+    def _base_of_new(
+        self, replica: Replica, read: ReadNote, key: NodeKey
+    ) -> bytes | None:
+        """Return the base of a new file that is a stale save of a deleted note."""
+        if read.agreed is not None:
+            return None
+        since_ms = self._wall_ms() - OPEN_MS
+        return first_meetings.loaded_before_deletion(
+            replica, key, read.content, since_ms
+        )
 
     def _origin_of(self, replica: Replica, read: ReadNote, held: bytes) -> SaveOrigin:
         """Return the merge base of a saved file; its last synced content is `held`."""

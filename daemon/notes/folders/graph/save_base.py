@@ -28,6 +28,7 @@ from typing import Final
 
 import msgspec
 
+from crdt.merging.merge_check import is_same_line
 from crdt.yjs.text_difference import (
     TextChange,
     applied,
@@ -38,6 +39,7 @@ from crdt.yjs.text_difference import (
 
 _COMPARED: Final = 4
 """The number of most similar former texts that are compared word by word."""
+_COMPARED_LINES: Final = 400
 _SHORT_WORD: Final = 4
 """The fewest common letters for two words to count as related."""
 _FEW_LETTERS: Final = 30
@@ -51,6 +53,7 @@ _KEPT_WEIGHT: Final = 1 / 2
 lower because a save may contain such a word by chance.
 """
 _WORD: Final = re.compile(r"\w+")
+_IN_NUMBER: Final = re.compile(r"(?<=\d)[.,](?=\d)")
 _COMMON_LINE: Final = re.compile(
     r"#|```|~~~|\W*$|[-*+] (\[[xX]\]|DONE) |[\w -]{1,30}::?[\d\WTZ]*$"
 )
@@ -184,12 +187,30 @@ def _is_stale(
     traces = _traces(note, is_elsewhere)
     if traces > 1:
         return False
-    undone = [e for e in _passages(note) if _is_nearer_to_old(e)]
+    # A number is one word: 9.5 has nothing of 2.5.
+    texts = msgspec.structs.astuple(_without_additions(note))
+    compared = _Versions(*(_IN_NUMBER.sub("_", each) for each in texts))
+    undone = [e for e in _passages(compared) if _is_nearer_to_old(e)]
     if traces:
         undone = [e for e in undone if _has_removed_words(e)]
     if undone:
         return not all(_is_typo(each, is_usual) for each in undone)
     return _has_removed_line(note)
+
+
+def _without_additions(note: _Versions) -> _Versions:
+    """Drop the lines that a save adds beside its edit of an arrived line. The
+    difference could pair one of them with that line.
+    """
+    arrived = _lines(note.new) - _lines(note.old) - _lines(note.saved)
+    own = _lines(note.saved) - _lines(note.old) - _lines(note.new)
+    if len(arrived) * len(own) > _COMPARED_LINES:
+        return note
+    added = {e for e in own if not any(is_same_line(line, e) for line in arrived)}
+    if added == own:
+        return note
+    kept = (e for e in note.saved.splitlines(keepends=True) if e.strip() not in added)
+    return _Versions(note.old, note.new, "".join(kept))
 
 
 def _has_removed_line(note: _Versions) -> bool:

@@ -27,7 +27,13 @@ from daemon.notes.folders.baseline import Baseline
 from daemon.notes.folders.match.evidence import OtherFolder, Vault, identities
 from daemon.notes.folders.note_paths import SyncKind, item_at, kind_at
 from daemon.notes.folders.plan.states import FileNow, Scanned, Verdicts
-from daemon.notes.imports.renames import BY_LINES, own_text, similar, template_lines
+from daemon.notes.imports.renames import (
+    BY_LINES,
+    BY_WORDS,
+    own_text,
+    similar,
+    template_lines,
+)
 
 _NEIGHBOURS: Final = 16
 """The number of nearby notes that are searched for the lines of a template."""
@@ -83,7 +89,7 @@ class _Matcher:
         return self._baseline.entries[self._baseline.paths[path]]
 
     def _left(self) -> list[BaselineEntry]:
-        """Return the entries of missing files that may be in another space."""
+        """Return the entries of the missing files that may be in another space."""
         return [
             each
             for each in self._missing
@@ -265,9 +271,15 @@ class _Matcher:
 def _similar(
     gone: Mapping[NodeKey, str], template: Set[str], new: Mapping[str, bytes]
 ) -> dict[NodeKey, str]:
-    """Pair `gone` notes with the `new` files that have most of their own lines."""
+    """Pair `gone` notes with the `new` files that have most of their own lines, or else
+    nearly all their words, as after a formatter's work.
+    """
     now = {path: _own(content, template) for path, content in new.items()}
-    return similar(gone, now, BY_LINES)
+    found = similar(gone, now, BY_LINES)
+    taken = {*found.values()}
+    rest = {key: text for key, text in gone.items() if key not in found}
+    others = {path: text for path, text in now.items() if path not in taken}
+    return found | similar(rest, others, BY_WORDS)
 
 
 def _by_digest(files: Mapping[str, FileNow]) -> defaultdict[bytes, list[str]]:

@@ -190,11 +190,15 @@ class _Planner:
             yield WriteFile(node.key, entry.path)
 
     def _without_node(self, entry: BaselineEntry) -> FileAction:
+        visited = self._known.visited.get(entry.file.inode)
         match self._nodes.absent.get(entry.node):
             case Absence.NO_FILE:
                 return LeaveOut(entry.path, NO_FILE)
             case Absence.MIXED | Absence.UNSEEN if not self._known.is_read_only:
                 return self._taking(entry.path, entry.node)
+            case Absence.MOVED if entry.file.is_renamed(visited):
+                # It is back from there, so its successor is trashed too. It is new now.
+                return Forget(entry.node)
             case _:
                 return RemoveFile(entry.node)
 

@@ -128,8 +128,8 @@ class Known(msgspec.Struct, frozen=True):
     refused: Container[str] = ()
     """Paths that the disk does not allow."""
     verdicts: Verdicts = msgspec.field(default_factory=Verdicts)
-    visited: Container[int] = ()
-    """The inodes of the files that have just been new in another space."""
+    visited: Mapping[int, FileMark] = {}
+    """The files that have just been new in another space, by inode."""
     heirs: Mapping[NodeKey, NodeKey] = {}
     """Maps a visible successor to the deleted node that it replaced."""
     erased: Container[str] = ()

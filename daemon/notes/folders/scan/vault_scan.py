@@ -61,7 +61,7 @@ class FolderActivity:
         self.baseline: Final = baseline
         self.arrivals: Final = _Recent[str](awake_ms)
         """The paths of the new files that it has read."""
-        self.new_inodes: Final = _Recent[int](awake_ms)
+        self.new_files: Final = _Recent[FileMark](awake_ms)
         self.removed: Final = _Recent[FileMark](awake_ms)
         self.successors: Final = _Recent[tuple[str, str]](awake_ms)
         """The source and item of each file that it has found in another space."""
@@ -76,7 +76,7 @@ class FolderActivity:
             e.path for e in actions if isinstance(e, TakeFile) and e.node is None
         )
         new = (e for at, e in files.items() if e and at not in self.baseline.paths)
-        self.new_inodes.add(each.mark.inode for each in new if each.mark.inode)
+        self.new_files.add(each.mark for each in new if each.mark.inode)
         entries = self.baseline.entries
         gone = (entries[e.node].path for e in actions if isinstance(e, RemoveFile))
         self.removed.add(filter(None, map(self._disk.mark, gone)))
@@ -154,10 +154,10 @@ class VaultScan:
             return disk_at(Path(folder.path)).contents(paths, MAX_NOTE_BYTES)
         return {}
 
-    def visited(self) -> set[int]:
-        """Return the inodes of the files that have just been new in another space."""
+    def visited(self) -> dict[int, FileMark]:
+        """Return the files that have just been new in another space, by inode."""
         active = filter(None, (each.activity for each in self.neighbours))
-        return {inode for each in active for inode in each.new_inodes.all()}
+        return {mark.inode: mark for each in active for mark in each.new_files.all()}
 
     def without_moved_in(self, files: Scanned) -> Scanned:
         """Return the `files` that exist, except those that another space has synced:

@@ -97,6 +97,8 @@ def random_case(seed, style, kinds):
 
 def check(texts):
     merged = merge_texts(*texts)
+    if not all(texts):  # it may be erased, so an edit returns without its outline
+        return merged
     base, *sides = ({name: rest for name, *rest in read(each)} for each in texts)
     result = read(merged.text)
     for name in {*sides[0], *sides[1]}:
@@ -200,3 +202,13 @@ def test_an_edited_topic_is_recognised_between_new_ones(label):
     merged = merge_texts(PLAN, one, PLAN.replace("Loan", f"Gift\n\t- {label}"))
     wanted = f"{PLAN.replace('Loan', 'Gift')}- {label}\n"
     assert merged[:3] == (wanted, None, ())
+
+
+def test_an_edit_of_an_emptied_text_returns_without_its_outline():
+    """The text may have been erased, and a heading or item may be the secret."""
+    base = "# Bank\n- PIN 1234\n  - since May\n"
+
+    merged = merge_texts(base, "", base.replace("May", "June"))
+
+    assert merged.text == "  - since June\n"
+    assert merged.conflicts

@@ -51,6 +51,7 @@ def test_a_save_with_the_change_is_quiet():
 
 OLD = "The key is not with Ann.\nThe offer is 900 euros.\n"
 CALL, BUY = "Call the roofer on Monday.\n", "Buy a ladder for the back.\n"
+RENT = "Our rent for May is 900.\n"
 
 
 @pytest.mark.parametrize(
@@ -59,6 +60,7 @@ CALL, BUY = "Call the roofer on Monday.\n", "Buy a ladder for the back.\n"
         ([OLD], OLD + CALL + BUY, OLD + BUY, None),
         ([OLD], OLD + CALL, OLD + CALL.replace("Monday", "Friday"), None),
         ([OLD], OLD.replace("900", "950"), OLD.replace("900", "990"), None),
+        ([OLD], OLD.replace("900", "950"), f"{OLD.replace('900', '9')}{RENT}", None),
         ([OLD], OLD.replace("900", "950") + CALL, OLD + CALL, None),
         ([OLD], OLD.replace("\n", "\n\n"), OLD, None),
         ([OLD, OLD + CALL], OLD + BUY, OLD + BUY + "More.\n", None),
