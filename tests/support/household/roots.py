@@ -1,6 +1,6 @@
-"""The roots of the known faults, each with the steps that can lead to it.
+"""The usual roots of faults, each with the steps that can lead to it.
 
-docs/reference/known-faults.md has a section for each. No law depends on this table.
+No law depends on this table.
 """
 
 ROOTS = {

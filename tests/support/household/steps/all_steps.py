@@ -5,11 +5,18 @@ Its weight says how often it is drawn; a step above 4 is in every story. A step
 without weight is only for pairs and written stories.
 """
 
-from tests.support.household.steps import devices, files, outsiders, sharing, texts
+from tests.support.household.steps import (
+    devices,
+    files,
+    layout,
+    outsiders,
+    sharing,
+    texts,
+)
 
 STEPS = {
     name: each
-    for module in (devices, texts, files, sharing, outsiders)
+    for module in (devices, texts, files, sharing, outsiders, layout)
     for name, each in vars(module).items()
     if hasattr(each, "weight")
 }
