@@ -87,10 +87,13 @@ class NoteLabels(msgspec.Struct, frozen=True):
     by_any_heading: str
     """The same, but the first heading counts wherever it stands. Exports, the trash and
     late envelopes can hold such labels."""
+    without_heading: str
+    """The same, but no heading counts. The label of a text that lacks the heading can
+    arrive before that text, or outlast it in a merge."""
 
     def __contains__(self, label: str) -> bool:
-        """Whether a label follows from the note by either rule."""
-        return label in (self.present, self.by_any_heading)
+        """Whether a label follows from the note by any of these rules."""
+        return label in (self.present, self.by_any_heading, self.without_heading)
 
 
 class NoteContent(msgspec.Struct, frozen=True):
@@ -161,7 +164,7 @@ def label_in(path: str, text: NoteText) -> str:
 def gives_label(path: str, text: NoteText, label: str) -> bool:
     """Whether `label` is one of a note's `NoteLabels`, mostly without parsing."""
     with_heading, without = _leading_labels(path, text)
-    if label == with_heading.present == without.present:
+    if label == without.present:
         return True
     if label == with_heading.by_any_heading != without.by_any_heading:
         return True
@@ -245,10 +248,11 @@ def _labels(
     path: str, title: str, page: logseq.LogseqPage | None, found: FoundLinks
 ) -> NoteLabels:
     heading = found.heading or ""
-    leading = heading if found.has_title else ""
+    leading, name = heading if found.has_title else "", page.file_name if page else ""
     return NoteLabels(
-        _first_label(path, title, leading, page.file_name if page else ""),
+        _first_label(path, title, leading, name),
         _first_label(path, title, page.title if page else "", heading),
+        _first_label(path, title, name),
     )
 
 

@@ -243,6 +243,48 @@ def test_a_new_label_stands_where_the_old_one_did(
     assert laptop.labels() == {"a/tea": label} == phone.labels()
 
 
+def test_a_label_that_arrives_before_its_text_leaves_the_heading(
+    two: tuple[Mirrored, Mirrored],
+) -> None:
+    """A text without a heading at its top gives the name of the file as the label."""
+    laptop, phone = two
+    laptop.write("Draft.md", "# Report\n")
+    exchange(*two)
+    phone.do(PatchNode("Draft", label="Draft"))
+    exchange(*two)
+    assert laptop.read() == {"Draft.md": "# Report\n"} == phone.read()
+
+    phone.do(PutBody("Draft", "Words.\n"))
+    exchange(*two)
+    assert laptop.read() == {"Draft.md": "Words.\n"} == phone.read()
+    assert laptop.labels() == {"Draft": "Draft"}
+
+
+@pytest.mark.parametrize("cutter", [0, 1])
+@pytest.mark.parametrize(
+    ("base", "saved"),
+    [
+        ("# Paint\n\nBuy it on Monday.\n\n## Costs\n", "## Costs\n"),
+        ("# Paint\n\nBuy it on Monday.\n\n## Costs\n", "# Costs\n"),
+    ],
+)
+def test_a_heading_that_a_merge_keeps_gives_the_label(
+    two: tuple[Mirrored, Mirrored], cutter: int, base: str, saved: str
+) -> None:
+    """The label of the side that cut it changes neither text nor file name."""
+    two[0].write("Fence.md", base)
+    exchange(*two)
+    edited = base.replace("Monday", "Friday")
+    for device, text in (two[1 - cutter], edited), (two[cutter], saved):
+        device.write("Fence.md", text)
+        device.settle()
+    exchange(*two)
+
+    assert two[0].read() == two[1].read()
+    lines = two[0].read()["Fence.md"].splitlines()
+    assert {*lines} <= {*edited.splitlines(), *saved.splitlines()}
+
+
 def test_a_heading_that_is_edited_here_gives_the_label(
     two: tuple[Mirrored, Mirrored],
 ) -> None:
