@@ -62,7 +62,8 @@ class NotesFolderDocument(WithMessages, frozen=True):
     plugins: bool = False
     """Whether it syncs Obsidian's community plugins, which are code."""
     status_note: bool = False
-    """Whether a note at its top lists what needs attention."""
+    """Whether a note at its top lists what needs attention. For a shared folder inside
+    a vault, only the vault's choice counts."""
 
 
 class NotesFolderList(msgspec.Struct, frozen=True):
@@ -88,8 +89,9 @@ class NewNotesFolder(shapes.Request, frozen=True):
     """Whether this device syncs Obsidian's settings, themes and CSS snippets."""
     plugins: bool = False
     """Whether it syncs Obsidian's community plugins, which are code."""
-    status_note: bool = False
-    """Whether a note at its top lists what needs attention."""
+    status_note: bool | None = None
+    """Whether a note at its top lists what needs attention. By default it does, unless
+    that was turned off before the folder was moved or removed."""
     deleted: bool = False
     """For a folder that was removed: whether the files that are missing since then are
     deleted on all devices. Else they are written again."""

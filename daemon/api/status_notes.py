@@ -1,4 +1,8 @@
-"""Keeps the status note of each vault that asked for one."""
+"""Keeps the status note of each vault, and of each shared folder outside all vaults.
+
+Rule: other programs may copy or publish a folder, so its status note shows only the
+conflicts of its own files. That of a shared folder is only about its space.
+"""
 
 import asyncio
 import logging
@@ -26,7 +30,10 @@ _OFFLINE_MS: Final = 24 * 3600 * 1000
 """The delay before an offline peer is listed. Devices are off most of the time, so
 without it the status note would never disappear.
 """
-_PEERS: Final = frozenset({"device", "relay", "shared_folder"})
+_PEERS: Final = frozenset({"device", "relay", "shared_folder", "circle"})
+_ADVICE: Final = frozenset({"attention.phrase", "attention.backup_same_disk"})
+"""True of most new homes. A status note that is always there would alert nobody."""
+_ELSEWHERE: Final = "Notes outside this folder have conflicts, which the web app shows."
 
 
 class LastingEntries:
@@ -47,11 +54,12 @@ class LastingEntries:
             entry
             for key, entry in zip(keys, entries, strict=True)
             if now_ms - self._since[key] > _delay_ms(entry)
+            and _code(entry) not in _ADVICE
         ]
 
 
 def _delay_ms(entry: AttentionDocument) -> int:
-    if entry.level != "waiting":
+    if entry.level in ("question", "problem") or entry.kind == "conflict":
         return 0  # from the second poll on: a renamed folder is briefly missing
     return _OFFLINE_MS if entry.kind in _PEERS else _WAITING_MS
 
@@ -80,23 +88,36 @@ async def _write(
 ) -> None:
     from daemon.notes.folders import status_note
 
-    problems = [
-        status_note.ListedProblem(_title(each), each.cause, each.fix)
-        for each in entries
-        if not _is_conflict(each)
-    ]
-    for vault in service.notes_folders.reports():
-        if vault.has_status_note and not vault.is_paused and not vault.is_missing:
-            root = Path(vault.path)
-            has_conflicts = any(map(_is_conflict, entries))
-            conflicts = await _conflicts(service, root) if has_conflicts else []
+    vaults = [Path(each.path) for each in service.notes_folders.reports()]
+    spaces = [*service.covered_spaces()]
+    for space in spaces:
+        is_shared = space.is_shared
+        own = [e for e in entries if not is_shared or e.space == space.space]
+        for folder in space.notes_folders.reports():
+            if not folder.has_status_note or folder.is_paused or folder.is_missing:
+                continue
+            root = Path(folder.path)
+            is_covered = is_shared and any(map(root.is_relative_to, vaults))
+            shown = [] if is_covered else own
+            problems = [
+                status_note.ListedProblem(_title(each), each.cause, each.fix)
+                for each in shown
+                if not _is_conflict(each)
+            ]
+            covered = [space] if is_shared else spaces
+            has_conflicts = any(map(_is_conflict, shown))
+            conflicts = await _conflicts(covered, root) if has_conflicts else []
             text = status_note.status_text(conflicts, problems, url)
-            with suppress(FractalityError):  # the vault itself reports disk errors
+            with suppress(FractalityError):  # the folder itself reports disk errors
                 await asyncio.to_thread(status_note.write_status, root, text)
 
 
 def _is_conflict(entry: AttentionDocument) -> bool:
-    return getattr(entry.cause, "code", None) == "attention.conflict"
+    return _code(entry) == "attention.conflict"
+
+
+def _code(entry: AttentionDocument) -> str | None:
+    return getattr(entry.cause, "code", None)
 
 
 def _title(entry: AttentionDocument) -> str:
@@ -104,12 +125,12 @@ def _title(entry: AttentionDocument) -> str:
     return f"{entry.space_name}, {subject}" if entry.space_name else subject
 
 
-async def _conflicts(service: Service, vault: Path) -> list[ListedConflict]:
-    """Return the conflicts of all spaces; only those in the vault show their sides."""
+async def _conflicts(spaces: Sequence[Service], vault: Path) -> list[ListedConflict]:
+    """Return the conflicts in the vault, and one entry for all others."""
     from daemon.notes.folders.status_note import ListedConflict
 
-    found = []
-    for space in service.covered_spaces():
+    found, has_others = [], False
+    for space in spaces:
         folders = {e.source: Path(e.path) for e in space.notes_folders.reports()}
         for each in await space.read(lambda e: e.conflicts(limit=_MOST_CONFLICTS)):
             origin = origin_of(each.node)
@@ -118,5 +139,5 @@ async def _conflicts(service: Service, vault: Path) -> list[ListedConflict]:
                 path = (folder / origin.item).relative_to(vault).as_posix()
                 found.append(ListedConflict(path.removesuffix(".md"), path, each.sides))
             else:
-                found.append(ListedConflict(each.node.label, None))
-    return found
+                has_others = True
+    return [*found, ListedConflict(_ELSEWHERE, None)] if has_others else found

@@ -51,8 +51,7 @@ class NotesFolder(msgspec.Struct, frozen=True, array_like=True):
     """In a shared space: the inode and change time of the folder's marker."""
     shared_paths: tuple[str, ...] = ()
     """In a vault: the paths of shared folders. It skips them even without a marker."""
-    has_status_note: bool = False
-    """Whether a note at its top lists what needs attention."""
+    unused_3: bool = False
     inner_mounts: tuple[str, ...] = ()
     """The subfolders at which disks were mounted. Without its disk, one is not read."""
     was_paused: bool = False
@@ -68,6 +67,8 @@ class NotesFolder(msgspec.Struct, frozen=True, array_like=True):
     """Whether it began a new source, and the files that it had are not all read yet."""
     has_bases: bool = False
     """Whether it joins with entries for its files, which outrank its ledger."""
+    has_status_note: bool = True
+    """Whether a note at its top lists what needs attention."""
 
 
 YOUNG: Final = -1

@@ -17,7 +17,6 @@ from daemon.cli.commands.moving_files import move, rename
 from daemon.cli.folder_path import FolderPath
 from daemon.cli.output import (
     Column,
-    hint,
     pasteable,
     print_fields,
     print_json,
@@ -27,7 +26,6 @@ from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import items
 from daemon.cli.text import many, safe_line
 from daemon.client import Document
-from fractality_client.platform import quote
 
 NOTES_FOLDER_COLUMNS: Final = (
     Column("notes in", wide=True),
@@ -38,7 +36,8 @@ NOTES_FOLDER_COLUMNS: Final = (
 _SHOWN: Final = 10
 _STATUS_NOTE: Final = (
     "Keep a note at the top of the folder that lists conflicts and whatever else needs"
-    " attention. It does not sync, and goes when all is well."
+    " attention. It does not sync, and goes when all is well. It is on unless you"
+    " turn it off."
 )
 
 
@@ -82,7 +81,7 @@ folder.add_command(rename)
     help="With --space, for a folder inside a personal notes folder: share the files"
     " that are already in it.",
 )
-@click.option("--status-note", is_flag=True, help=_STATUS_NOTE)
+@click.option("--status-note/--no-status-note", default=None, help=_STATUS_NOTE)
 @click.option(
     "--deleted",
     is_flag=True,
@@ -98,7 +97,7 @@ def add(
     *,
     with_new_thoughts: bool,
     share_existing: bool,
-    status_note: bool = False,
+    status_note: bool | None = None,
     deleted: bool = False,
 ) -> None:
     """Start syncing the notes folder PATH with your graph.
@@ -141,11 +140,6 @@ def add(
     if session.shared_id is not None:
         click.echo("All members of the space can read what is in this folder.")
     click.secho(session.in_space(there), err=True, dim=True)
-    if session.shared_id is None and not status_note:
-        hint(
-            "To see conflicts and problems in your editor: fractality folder configure"
-            f" {quote(shown)} --status-note"
-        )
 
 
 @folder.command("list", short_help="List your notes folders.")
@@ -173,7 +167,7 @@ def list_folders(session: Session) -> None:
 
 
 @folder.command(
-    "configure", short_help="Sync Obsidian's settings, or add a status note."
+    "configure", short_help="Choose the status note, and what syncs of .obsidian."
 )
 @click.argument("path", required=False, type=click.Path(path_type=Path))
 @click.option(

@@ -41,7 +41,6 @@ def continuing(former: NotesFolder, added: NotesFolder) -> NotesFolder:
         kept,
         restores_missing=former.restores_missing,
         has_new_thoughts=former.has_new_thoughts or added.has_new_thoughts,
-        has_status_note=former.has_status_note or added.has_status_note,
         syncs_settings=settings.syncs_settings,
         settings_since_ms=settings.settings_since_ms,
         syncs_plugins=plugins.syncs_plugins,

@@ -120,7 +120,7 @@ class NotesFolders(RunningPart):
         """Returns the backup folders and transfer folders of all spaces."""
         self.forward_save: ForwardInLoop | None = None
         self.wants_status_note: Final = asyncio.Event()
-        """Set once any folder has a status note."""
+        """In the personal space: set once a folder of any space has a status note."""
 
     async def _start(self, parts: AsyncExitStack) -> None:
         """Start syncing the stored folders."""
@@ -208,7 +208,7 @@ class NotesFolders(RunningPart):
         ignore: Sequence[str] = (),
         shares_existing: bool = False,
         editor: EditorChoice = NO_EDITOR_FILES,
-        has_status_note: bool = False,
+        has_status_note: bool | None = None,
         bases: Sequence[BasedFile] = (),
         is_paused: bool = False,
         deletes_missing: bool = False,
@@ -221,7 +221,8 @@ class NotesFolders(RunningPart):
         one. Unless it was moved or restored, or `deletes_missing` files, it gets these
         again. `others` are the folders of the other spaces. Inside one of those it must
         be empty, unless it `shares_existing` files. `bases` are baseline entries with
-        which it begins. Raises `InvalidError` or `ConflictError`.
+        which it begins. By default it has a status note, unless the folder that it
+        replaces had none. Raises `InvalidError` or `ConflictError`.
         """
         from daemon.notes.folders import folder_checks as checks
         from daemon.notes.folders.sources import sampled_notes, source_of
@@ -231,7 +232,6 @@ class NotesFolders(RunningPart):
                 "source", Message("notes_folder.invalid_source", "must be a short name")
             )
         self._check_editor(editor)
-        self._check_status_note(is_wanted=has_status_note)
         known = [e.folder for e in self._used.values() if not e.folder.is_restored]
         foreign = [Path(path) for each in others for path in each.paths]
         around = checks.OtherFolders(self._home, self.space, known, foreign)
@@ -250,6 +250,9 @@ class NotesFolders(RunningPart):
             source = self._used[found.path].folder.source
         if former := await self._former(found.path, source):
             source = former.source
+        if has_status_note is None:
+            replaced = used.folder if (used := self._used.get(found.path)) else former
+            has_status_note = replaced is None or replaced.has_status_note
         is_founding = source is None and self.space is None and bool(found.items)
         if source is None:
             is_first = not await self._owner.run(lambda e: e.read_store(has_notes))
@@ -505,23 +508,12 @@ class NotesFolders(RunningPart):
         return report_of(used.folder, used.kept)
 
     async def choose_status_note(self, path: str, *, is_wanted: bool) -> None:
-        """Enable or disable a folder's status note. Raises `NotFoundError` or
-        `InvalidError`.
-        """
+        """Enable or disable a folder's status note. Raises `NotFoundError`."""
         used = await self._find(path)
-        self._check_status_note(is_wanted=is_wanted)
         if used.folder.has_status_note != is_wanted:
             await self._restart(used, has_status_note=is_wanted)
         if not is_wanted:
             await _remove_status_note(used.folder)
-
-    def _check_status_note(self, *, is_wanted: bool) -> None:
-        if is_wanted and self.space is not None:
-            detail = Message(
-                "notes_folder.status_in_space",
-                "must be off in a shared space: that of your vault covers it",
-            )
-            raise InvalidError("status_note", detail)
 
     async def reserve(self, path: str, shared_paths: tuple[str, ...]) -> None:
         """Make the vault at `path` skip `shared_paths`, even without marker files."""
@@ -657,7 +649,7 @@ class NotesFolders(RunningPart):
     def _begin(self, used: _Used) -> None:
         self._used[used.folder.path] = used
         if used.folder.has_status_note:
-            self.wants_status_note.set()
+            self._personal.wants_status_note.set()
         if used.folder.is_paused:
             return
         from daemon.notes.folders.kept_folder import kept_folder

@@ -23,12 +23,11 @@ import { WhichSource } from "./which_source.tsx";
 export function NotesFolders({ space, isOpening }: { space: SpaceId; isOpening: boolean }) {
   const { value, refresh } = useAnswer("GET /v1/notes-folders", { space });
   const [takesNew, setTakesNew] = useState(true);
-  const [hasStatusNote, setHasStatusNote] = useState(false);
   const [unclear, setUnclear] = useState<{ path: string; choice: SourceChoice; shares: boolean } | null>(null);
   usePolling(refresh);
   const add = async (path: string, source: string | null, shares: boolean) => {
     try {
-      await ask("POST /v1/notes-folders", { space, body: { path, source, new_thoughts: takesNew, share_existing: shares, status_note: hasStatusNote } });
+      await ask("POST /v1/notes-folders", { space, body: { path, source, new_thoughts: takesNew, share_existing: shares } });
       setUnclear(null);
       if (isOpening) {
         goInstead(space, "home");
@@ -43,18 +42,10 @@ export function NotesFolders({ space, isOpening }: { space: SpaceId; isOpening: 
     refresh();
   };
   const choice = (
-    <>
-      <label class="notes-choice">
-        <input type="checkbox" checked={takesNew} onChange={({ currentTarget }) => setTakesNew(currentTarget.checked)} />
-        {words.folders.takesNew}
-      </label>
-      {space === null && (isOpening || value?.items.length === 0) && (
-        <label class="notes-choice">
-          <input type="checkbox" checked={hasStatusNote} onChange={({ currentTarget }) => setHasStatusNote(currentTarget.checked)} />
-          {words.folders.status_note}
-        </label>
-      )}
-    </>
+    <label class="notes-choice">
+      <input type="checkbox" checked={takesNew} onChange={({ currentTarget }) => setTakesNew(currentTarget.checked)} />
+      {words.folders.takesNew}
+    </label>
   );
   return (
     <Part title={words.folders.title} about={words.folders.about}>
@@ -86,6 +77,8 @@ function Folder({ space, folder, onChange }: { space: SpaceId; folder: NotesFold
     tell(words.folders.left, { name: texts.common.undo, run: () => ask("POST /v1/notes-folders", { space, body }) });
     onChange();
   };
+  const vaults = useAnswer("GET /v1/notes-folders", { space: null }).value?.items;
+  const hasOwnStatus = space === null || vaults?.every((vault) => !["/", "\\"].some((slash) => path.startsWith(vault.path + slash)));
   const [isUnsharing, setUnsharing] = useState(false);
   const unshare = async () => {
     await ask("POST /v1/spaces/unshare", { body: { path } });
@@ -145,7 +138,7 @@ function Folder({ space, folder, onChange }: { space: SpaceId; folder: NotesFold
       <Reasons title={words.folders.remarks(remarks.length)} lines={remarks} />
       {space === null && choice("settings")}
       {space === null && choice("plugins")}
-      {space === null && choice("status_note")}
+      {hasOwnStatus && choice("status_note")}
       {isUnsharing && <Question title={words.folders.unshareTitle} means={[path, words.folders.unshareMeans]} action={words.folders.unshare} onYes={unshare} onClose={() => setUnsharing(false)} />}
     </Entry>
   );

@@ -2781,7 +2781,6 @@ export const messages: MessageTable = {
   "notes_folder.restored.fix": "Um ihn zu synchronisieren: {command}",
   "notes_folder.silent": "eine Datei wird noch geschrieben, oder der Datenträger des Ordners antwortet nicht",
   "notes_folder.silent.fix": "Versuch es danach noch einmal.",
-  "notes_folder.status_in_space": "muss in einem geteilten Bereich aus sein: Die Notiz deines Vaults gilt auch für ihn",
   "notes_folder.store_failing": "dieses Gerät konnte nicht speichern, was im Ordner ist",
   "notes_folder.store_failing.fix": "Es wird wieder versucht. Sieh in „fractality status“ und im Protokoll nach.",
   "notes_folder.store_full": "das Laufwerk des Speichers ist voll: Änderungen warten im Ordner",

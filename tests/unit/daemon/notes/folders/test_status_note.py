@@ -1,9 +1,13 @@
 """The text and the file of the note that lists what needs attention."""
 
 import textwrap
+from contextlib import suppress
 
+import msgspec
 import pytest
 
+from crdt.errors import FractalityError
+from crdt.store.sources.notes_folders import NotesFolder
 from daemon.api.attention_shapes import attention_document
 from daemon.api.status_notes import LastingEntries
 from daemon.notes.folders.crossing import links_in
@@ -17,6 +21,7 @@ from daemon.notes.folders.status_note import (
     write_status,
 )
 from daemon.system.attention import Attention
+from fractality_client.messages import Message
 
 URL = "http://127.0.0.1:7373"
 PROPERTIES = "---\nupdated: 2026-03-01T10:15\ntags:\n  - inbox\n---\n"
@@ -104,3 +109,28 @@ def test_what_passes_by_itself_is_listed_late():
     shown = [lasting.of(entries, ms) for ms in (0, 3_000, 61_000, 25 * 3_600_000)]
 
     assert shown == [[], [problem], [problem, file], [problem, file, device]]
+
+
+def test_advice_for_a_new_home_is_not_listed():
+    """It would keep the note in nearly every vault."""
+    cause = Message("attention.backup_same_disk", "")
+    entries = [attention_document(Attention("notice", "backup", "", cause))]
+    lasting = LastingEntries()
+
+    assert [lasting.of(entries, ms) for ms in (0, 25 * 3_600_000)] == [[], []]
+
+
+def test_a_folder_that_an_earlier_release_stored_has_the_note():
+    """There it was off by default, so the stored value shows no choice."""
+    stored = ["/vault", "notes", "0", None, 0, False, False, False, False, 0]
+    stored += [False, False, 0, 0, None, [], False]
+
+    assert msgspec.convert(stored, NotesFolder).has_status_note
+
+
+def test_the_note_does_not_bring_back_a_vault_that_was_moved(tmp_path):
+    """The daemon may learn of the move only later."""
+    with suppress(FractalityError):
+        write_status(tmp_path / "vault", HEADER)
+
+    assert not (tmp_path / "vault").exists()
