@@ -5,6 +5,7 @@ from playwright.sync_api import expect
 
 from tests.page.test_posting import click
 from tests.page.test_reading_posts import INERT, LINKS, show
+from tests.page.test_unsaved import HOLDS_BACK
 from tests.support.daemons.browser import NARROW, barriers, keep_picture, signed_in
 from tests.support.daemons.circle import circle_of
 from tests.support.daemons.posting import post_notes
@@ -55,8 +56,10 @@ def test_a_quoted_mistake_is_corrected_also_in_the_saved_note(browser, circle):
             "> Basalt forms when … cools slowly.\n\n"
         )
         ada.keyboard.type("That would give **gabbro**.")
+        assert ada.evaluate(HOLDS_BACK)
         click(ada, "Reply")
         expect(ada.locator(".reply strong")).to_have_text("gabbro")
+        assert not ada.evaluate(HOLDS_BACK)
         click(ada, "Save as a note")
         expect(ada.locator(".cm-content")).to_contain_text("cools slowly")
         with signed_in(browser, circle.members[BEN].api) as ben:
@@ -90,6 +93,10 @@ def test_a_reply_is_inert_and_can_be_hidden_edited_and_withdrawn(browser, circle
         expect(replies.first).to_contain_text("hidden by an admin")
         click(page, "Edit")
         page.get_by_label("Edit your reply").fill("The cliffs")
+        show(page, f"circles/{circle.id}")
+        assert page.evaluate(HOLDS_BACK)
+        show(page, f"post/{key}")
+        expect(page.get_by_label("Edit your reply")).to_have_value("The cliffs")
         check(page, "narrow")
         click(replies.last, "Save")
         expect(replies.last).to_contain_text("edited")

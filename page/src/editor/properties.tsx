@@ -74,15 +74,18 @@ function PropertyList({ node }: { node: VaultNode }) {
   };
   const end = () => {
     setAdding(false);
-    requestAnimationFrame(() => adding.current?.querySelector("button")?.focus());
+    if (adding.current?.matches(":focus-within")) {
+      requestAnimationFrame(() => adding.current?.querySelector("button")?.focus());
+    }
   };
   const add = (name: string, written: string) => {
     if (Object.hasOwn(metadata, name)) {
       tell(words.isThere(name));
-    } else {
-      void change(name, valueOf(name, written));
-      end();
+      return false;
     }
+    void change(name, valueOf(name, written));
+    end();
+    return true;
   };
   return (
     <div class="property-list">
@@ -106,21 +109,29 @@ function PropertyList({ node }: { node: VaultNode }) {
   );
 }
 
-function NewProperty({ onAdd, onCancel }: { onAdd: (name: string, written: string) => void; onCancel: () => void }) {
+function NewProperty({ onAdd, onCancel }: { onAdd: (name: string, written: string) => boolean; onCancel: () => void }) {
   const [name, value] = [useRef<HTMLInputElement>(null), useRef<HTMLInputElement>(null)];
   useLayoutEffect(() => name.current?.focus(), []);
+  const isEnded = useRef(false);
   const submit = (event: Event) => {
     event.preventDefault();
-    onAdd(name.current?.value.trim() ?? "", value.current?.value.trim() ?? "");
+    isEnded.current ||= onAdd(name.current?.value.trim() ?? "", value.current?.value.trim() ?? "");
+  };
+  const onLeave = (event: FocusEvent) => {
+    const isInside = (event.currentTarget as Node).contains(event.relatedTarget as Node | null);
+    if (!isInside && document.hasFocus() && name.current?.value.trim() && value.current?.value.trim()) {
+      submit(event);
+    }
   };
   const onKey = (event: KeyboardEvent) => {
     if (event.key === "Escape") {
       event.preventDefault();
+      isEnded.current = true;
       onCancel();
     }
   };
   return (
-    <form onSubmit={submit} onKeyDown={onKey}>
+    <form onSubmit={submit} onKeyDown={onKey} onFocusOut={onLeave}>
       <input ref={name} required pattern=".*\S.*" autocomplete="off" aria-label={words.name} placeholder={words.name} />
       <input ref={value} autocomplete="off" aria-label={words.value} placeholder={words.value} />
       <button class="button">{words.add}</button>

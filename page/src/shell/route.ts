@@ -163,12 +163,17 @@ export function followPlaces(): void {
   addEventListener("click", onClick);
 }
 
+/** A title, a property or a topic is saved when it loses the focus, but a field that is removed gets no such event. */
+export function leaveField(): void {
+  document.querySelector<HTMLElement>("main :is(h1[contenteditable], input, textarea):focus")?.blur();
+}
+
 /** Shows both panes, and keeps them in the tab's history. */
 function show(to: Place, visit: Visit | null, second: Visit | null, how: "push" | "replace" | "leftover"): void {
   const main = visit?.space && WITHOUT_SPACE.some((each) => each === visit.place[0]) ? { ...visit, space: null } : visit;
   const space = main?.space ?? null;
-  if (space !== (visits.main.value?.space ?? null)) {
-    document.querySelector<HTMLElement>("main :focus")?.blur(); // a title or a property is saved when it is left
+  if (space !== (visits.main.value?.space ?? null) || main?.id !== visits.main.value?.id || second?.id !== visits.second.value?.id) {
+    leaveField();
   }
   // Back does not lead to the quick search: what follows it takes its entry.
   const isPassing = entry?.isLeftover || (entry?.length === 1 && entry[0] === "say");

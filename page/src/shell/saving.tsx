@@ -10,7 +10,7 @@ import { texts } from "../texts/texts.ts";
 import { download } from "./download.ts";
 import { Button } from "./pieces.tsx";
 import { readable } from "./reading.ts";
-import { goIn } from "./route.ts";
+import { goIn, leaveField } from "./route.ts";
 import { type Unsaved, unsaved } from "./unsaved.ts";
 
 /** Saving takes a few milliseconds, as a rule. A daemon that hangs is known only by its silence. */
@@ -150,9 +150,7 @@ function Entry({ what, onDone }: { what: Unsaved; onDone: () => void }) {
 }
 
 globalThis.addEventListener?.("beforeunload", (event) => {
-  if (document.activeElement instanceof HTMLElement && document.activeElement.matches(".sheet :is(h1, textarea)")) {
-    document.activeElement.blur(); // a title or a property is saved when it is left
-  }
+  leaveField();
   if (kept.size > 0) {
     // The browser's question has words of its own. Who stays sees what it was about.
     [...kept.keys()].forEach(show);

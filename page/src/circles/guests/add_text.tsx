@@ -7,6 +7,7 @@ import type { CircleDocument } from "../../api/schema.ts";
 import { CircleQuestion } from "../../opinions/question.tsx";
 import { Readers } from "../../posting/tell.tsx";
 import { Dialog } from "../../shell/dialogs.tsx";
+import { useDraft } from "../../shell/drafts.ts";
 import { Labelled } from "../../shell/field.tsx";
 import { tell } from "../../shell/notice.tsx";
 import { Button } from "../../shell/pieces.tsx";
@@ -22,7 +23,8 @@ function statementsIn(typed: string): string[] {
 }
 
 export function AddText({ circle }: { circle: CircleDocument }) {
-  const [typed, setTyped] = useState("");
+  const [draft, setTyped] = useDraft(`statements for ${circle.id}`);
+  const typed = draft ?? "";
   const [isAsking, setAsking] = useState(false);
   const statements = statementsIn(typed);
   const long = statements

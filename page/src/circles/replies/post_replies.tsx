@@ -1,11 +1,11 @@
 // The replies below a post, and the field for a new one.
 
-import { signal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
 import { ask } from "../../api/client.ts";
 import type { CircleDocument, WholePostDocument } from "../../api/schema.ts";
 import { useAnswer, useLast } from "../../api/use_answer.ts";
 import { changesCircles } from "../../opinions/changes.ts";
+import { useDraft } from "../../shell/drafts.ts";
 import { tell } from "../../shell/notice.tsx";
 import { Button, ErrorLine } from "../../shell/pieces.tsx";
 import { texts } from "../../texts/texts.ts";
@@ -15,8 +15,6 @@ import { ReplyForm } from "./reply_form.tsx";
 
 const FIRST_SHOWN = 50;
 const words = texts.replies;
-/** Unsent replies by their posts, so that the person can look something up meanwhile. */
-const drafts = signal<Record<string, string>>({});
 
 interface PostRepliesProps {
   circle: CircleDocument;
@@ -51,10 +49,8 @@ export function PostReplies({ circle, post }: PostRepliesProps) {
 function NewReply({ post, onSent }: { post: WholePostDocument; onSent: () => void }) {
   const field = useRef<HTMLTextAreaElement>(null);
   const selected = useLastSelection();
-  const text = drafts.value[post.key] ?? "";
-  const setText = (typed: string) => {
-    drafts.value = { ...drafts.value, [post.key]: typed };
-  };
+  const [draft, setText] = useDraft(`reply to ${post.key}`);
+  const text = draft ?? "";
   const quote = () => {
     if (selected.current === "") {
       tell(words.selectFirst);

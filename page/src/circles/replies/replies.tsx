@@ -8,6 +8,7 @@ import { moderation } from "../../opinions/moderation_texts.ts";
 import { canModerate } from "../../opinions/question.tsx";
 import { PostMarkdown } from "../../posting/post_text.tsx";
 import { Question } from "../../shell/dialogs.tsx";
+import { useDraft } from "../../shell/drafts.ts";
 import { Button } from "../../shell/pieces.tsx";
 import { addressTo } from "../../shell/route.ts";
 import { addStyles } from "../../shell/styles.ts";
@@ -71,7 +72,7 @@ function Reply({ circle, reply, onChange }: ReplyProps) {
 }
 
 function ReplyActions({ circle, reply, onChange }: Required<ReplyProps>) {
-  const [edited, setEdited] = useState<string | null>(null);
+  const [edited, setEdited] = useDraft(`edit of ${reply.key}`);
   const [isWithdrawing, setWithdrawing] = useState(false);
   const field = useRef<HTMLTextAreaElement>(null);
   useLayoutEffect(() => field.current?.focus(), [edited === null]);

@@ -15,6 +15,7 @@ import { foldControls } from "./fold_controls.ts";
 import { menuCommands } from "./menu_commands.ts";
 import { moveToCell } from "./table_commands.ts";
 import { tableControls } from "./table_controls.ts";
+import { typedBlanks } from "./typed_blanks.ts";
 
 const PANEL = "editor search-panel";
 const TAKES_TAB = /^(?:ListItem|Table)$/;
@@ -80,6 +81,7 @@ export const keys = [
   foldControls,
   menuCommands,
   tableControls,
+  typedBlanks,
   search({ literal: true, scrollToMatch: (range) => EditorView.scrollIntoView(range, { y: "center" }) }),
   EditorState.phrases.of(words.phrases),
   keymap.of([

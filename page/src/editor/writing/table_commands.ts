@@ -272,7 +272,10 @@ export const moveDown = command((table) => {
   const isLast = row === rows.length - 1;
   const isAtStart = state.selection.main.to <= line.from + own.margin.length;
   const isProse = own.cells.length < 2 && !own.hasFirstBar && !own.hasLastBar;
-  if ((row === HEAD && isAtStart) || (isLast && isProse)) {
+  // In a table without outer bars, no first bar tells that the next row is typed with its bars.
+  const isTyped =
+    !own.hasFirstBar && !own.hasLastBar && state.selection.main.from >= endOf(table, row);
+  if ((row === HEAD && isAtStart) || (isLast && (isProse || isTyped))) {
     return null;
   }
   if (isLast && row >= FIRST && own.cells.every((cell) => cell.trim() === "")) {

@@ -107,6 +107,16 @@ export function repairedEdit(
   { from, to, insert }: { from: number; to: number; insert: string },
 ): { text: string; caret: number } | null {
   const line = writeRow(row);
+  if (
+    insert === "|" &&
+    column === 0 &&
+    row.hasLastBar &&
+    row.cells.every((cell) => cell.trim() === "")
+  ) {
+    // Enter has offered an empty row, but somebody types their own.
+    const text = `${row.margin}|`;
+    return { text: text + row.end, caret: text.length };
+  }
   // Somebody may be typing a new row with its bars.
   const isUnfinished =
     !row.hasLastBar && column >= row.cells.length - 1 && (column === 0 || insert !== "");
