@@ -7,6 +7,7 @@ import pytest
 
 from daemon.formats.folder_marker import MARKER_FILE
 from daemon.notes.folders.ledger.ledger_file import LEDGER_FOLDER
+from daemon.notes.folders.note_paths import STATUS_NOTE
 from tests.compat.fixtures import Recorded, like
 from tests.compat.make_sharing import (
     AFTER_UNSHARING,
@@ -75,7 +76,8 @@ def on_disk(root):
         return path.read_bytes(), found.st_ino, found.st_mode, times
 
     paths = (each for each in root.rglob("*") if LEDGER_FOLDER not in each.parts)
-    return {each: described(each) if each.is_file() else None for each in paths}
+    synced = (each for each in paths if each.name != STATUS_NOTE)
+    return {each: described(each) if each.is_file() else None for each in synced}
 
 
 def problems(daemon):

@@ -15,6 +15,7 @@ from pathlib import Path
 
 from playwright.sync_api import Page, expect
 
+from daemon.notes.folders.note_paths import STATUS_NOTE
 from tests.compat.programs import LAST_RELEASE, released
 from tests.networks.browsers import anywhere, press, switch_on, welcome_screen
 from tests.networks.machines import Device
@@ -234,7 +235,7 @@ def reply_again(ada, ben, post):
 
 
 def files_in(folder):
-    found = (each for each in folder.rglob("*") if each.is_file())
+    found = (e for e in folder.rglob("*") if e.is_file() and e.name != STATUS_NOTE)
     files = {each.relative_to(folder).as_posix(): each for each in found}
     return {path: e.read_bytes() for path, e in files.items() if "/." not in f"/{path}"}
 

@@ -13,6 +13,7 @@ import pytest
 from playwright.sync_api import expect
 
 from daemon.notes.folders.ledger.ledger_file import LEDGER_FOLDER
+from daemon.notes.folders.note_paths import STATUS_NOTE
 from tests.support.daemons.browser import open_address, signed_in, wait_until_idle
 from tests.support.daemons.daemons import node_path
 from tests.support.daemons.households import household, save, vault, wait_calm
@@ -155,7 +156,9 @@ def contents(daemon):
     files = {
         str(path): path.read_bytes()
         for path in vault(daemon).rglob("*")
-        if path.is_file() and path.parent.name != LEDGER_FOLDER
+        if path.is_file()
+        and path.parent.name != LEDGER_FOLDER
+        and path.name != STATUS_NOTE
     }
     notes, query = {}, "/v1/nodes?limit=500"
     found = daemon.api.get(query)

@@ -4,6 +4,7 @@ import re
 
 import pytest
 
+from daemon.notes.folders.note_paths import STATUS_NOTE
 from tests.compat.programs import TODAY, ask, keep, rest
 from tests.support.daemons.daemons import serving, wait_until
 from tests.support.daemons.device_groups import devices, wait_in_step
@@ -67,7 +68,8 @@ def test_a_picture_that_both_replaced_has_one_copy(tmp_path):
 
     def files():
         try:
-            one, two = ({e.name: e.read_text() for e in r.glob("[!.]*")} for r in roots)
+            found = ({*r.glob("[!.]*")} - {r / STATUS_NOTE} for r in roots)
+            one, two = ({e.name: e.read_text() for e in each} for each in found)
         except FileNotFoundError:
             return {}
         return one if one == two else {}

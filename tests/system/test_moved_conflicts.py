@@ -2,6 +2,7 @@
 
 from functools import partial
 
+from daemon.notes.folders.note_paths import STATUS_NOTE
 from tests.support.daemons.daemons import wait_until
 from tests.support.daemons.device_groups import devices, start
 from tests.support.daemons.households import (
@@ -83,7 +84,7 @@ def test_conflicts_cross_with_their_files():
         assert (len(sides(ada.api)), sides(shared)) == (4, [])
 
         before = sides(ada.api)
-        for each in [*vault(ada).glob("*.md")]:
+        for each in {*vault(ada).glob("*.md")} - {vault(ada) / STATUS_NOTE}:
             each.rename(vault(ada) / "family" / each.name)
         wait_until(lambda: len(sides(shared)) == 4)
         assert sides(shared) == before

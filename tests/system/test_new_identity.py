@@ -10,6 +10,7 @@ from random import Random
 from tempfile import TemporaryDirectory
 from typing import Final
 
+from daemon.notes.folders.note_paths import STATUS_NOTE
 from daemon.system.system_service.supervisor import stop_supervisor
 from tests.support.daemons.daemons import PROGRAM, environment, wait_until
 from tests.support.daemons.desktops import Desktop
@@ -67,7 +68,7 @@ def files_in(folder: Path) -> dict[str, bytes]:
     return {
         name: each.read_bytes()
         for name, each in found.items()
-        if each.is_file() and not name.startswith(".")
+        if each.is_file() and not name.startswith(".") and name != STATUS_NOTE
     }
 
 

@@ -14,6 +14,7 @@ from urllib.parse import urlencode
 import pytest
 
 from daemon.notes.folders.ledger.ledger_file import LEDGER_FOLDER
+from daemon.notes.folders.note_paths import STATUS_NOTE
 from tests.support.daemons.command_line import CommandLine
 from tests.support.daemons.daemons import (
     Daemon,
@@ -52,12 +53,15 @@ def told(daemon: Daemon) -> Any:
 
 
 def read(folder: Path) -> dict[str, str]:
-    """Return the text of each file in a folder, hidden ones too, but no ledger."""
+    """Return the text of each file in a folder, hidden ones too, but no ledger
+    and no status note.
+    """
     found = {}
     for path in folder.rglob("*"):
         with suppress(FileNotFoundError):
             if path.is_file() and path.parent.name != LEDGER_FOLDER:
                 found[str(path.relative_to(folder))] = path.read_text()
+    found.pop(STATUS_NOTE, None)
     return found
 
 

@@ -4,6 +4,7 @@ import os
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
+from daemon.notes.folders.note_paths import STATUS_NOTE
 from tests.support.daemons.command_line import CommandLine
 from tests.support.daemons.daemons import Daemon, make_home, wait_until
 from tests.support.daemons.device_groups import pair, start
@@ -37,6 +38,8 @@ def files_of(daemon, folder=""):
         for path in (Path(parent, e) for e in names if not e.startswith(".")):
             with suppress(FileNotFoundError):
                 found[path.relative_to(root).as_posix()] = path.read_text()
+    if not folder:
+        found.pop(STATUS_NOTE, None)  # it is only about this device
     return found
 
 

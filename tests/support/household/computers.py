@@ -7,6 +7,7 @@ from contextlib import suppress
 from fnmatch import fnmatchcase
 from http.client import HTTPException
 
+from daemon.notes.folders.note_paths import STATUS_NOTE
 from tests.compat.programs import TODAY, ask
 from tests.support.daemons import later
 from tests.support.daemons.command_line import CommandLine
@@ -101,6 +102,7 @@ class Computer:
                 with suppress(FileNotFoundError), open(path, "rb") as file:
                     os.stat(path)  # in one process, this gives a new file its time
                     found[path[start:]] = file.read().decode()
+        found.pop(STATUS_NOTE, None)  # it is only about this computer
         return found
 
     def notes(self, files=None):

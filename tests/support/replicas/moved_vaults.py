@@ -13,6 +13,7 @@ from crdt.graph.commands import Undo
 from crdt.read_model.past.undo_plan import StoredGraph, plan_undo
 from daemon.formats.markdown.links import MarkdownLink
 from daemon.formats.markdown.note_index import NoteIndex
+from daemon.notes.folders.note_paths import STATUS_NOTE
 from daemon.notes.moving.moving import WantedMove, move
 from tests.support.replicas.linkers import linker_of
 
@@ -134,7 +135,9 @@ def read_files(root):
         found = (e for e in root.rglob("*") if e.is_file())
         paths = (each.relative_to(root).as_posix() for each in found)
         return {
-            e: (root / e).read_bytes().decode() for e in paths if "/." not in f"/{e}"
+            e: (root / e).read_bytes().decode()
+            for e in paths
+            if "/." not in f"/{e}" and e != STATUS_NOTE
         }
     except FileNotFoundError:
         return None
