@@ -33,6 +33,7 @@ CLASSES = {
         "text: a line is doubled",
         "text: a note is back",
         "text: erased lines are back",
+        "text: layout is an edit",
         "text: nobody wrote a line there",
         "text: sections are mixed",
         "text: two values without a conflict",
