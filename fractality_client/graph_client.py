@@ -31,6 +31,7 @@ from fractality_client.new_keys import END_BYTES, new_thought_key
 from fractality_client.spaces import ListedSpace, shared_space_id, spaces_of_home
 from fractality_client.text_edits import AppendText, TextEdit
 from fractality_client.tokens import read_program_token
+from fractality_client.unseen import UnseenList
 
 TOKEN_VARIABLE: Final = "FRACTALITY_TOKEN"  # noqa: S105  # the name of the variable
 _UNKNOWN_TYPE: Final = "application/octet-stream"
@@ -410,6 +411,10 @@ class GraphClient:
             if not page.more:
                 return
             since = page.position
+
+    def unseen(self) -> UnseenList:
+        """Return what other members changed since the person last looked."""
+        return self._ask(UnseenList, "GET", "/v1/unseen")
 
     def events(self, after: int | None = None) -> Generator[NumberedEvent]:
         """Yield events as they happen, first the past ones after number `after`.

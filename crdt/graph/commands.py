@@ -326,6 +326,19 @@ class RestoreVersion(Command, frozen=True, tag="restore_version", kw_only=True):
     change: int
 
 
+class RevertChanges(Command, frozen=True, tag="revert_changes", kw_only=True):
+    """Revert a member's unseen changes of some nodes as one step, and keep all others.
+
+    This command never comes from JSON. Devices have their local numbers.
+    """
+
+    keys: list[str]
+    seen: dict[int, int]
+    """The last sequence of each device that the person has seen."""
+    through: dict[int, int]
+    """The last sequence to revert, for each device of the member."""
+
+
 class ResolveConflict(Command, frozen=True, tag="resolve_conflict", kw_only=True):
     """Keep one side of a conflict, or both. This command never comes from JSON."""
 
@@ -562,6 +575,7 @@ type PlainCommand = (
     | PutUnlisted
     | Undo
     | RestoreVersion
+    | RevertChanges
     | ResolveConflict
     | AdoptConflicts
     | SetOrigin

@@ -14,7 +14,7 @@ from typing import Final
 import msgspec
 
 from crdt.errors import InvalidError
-from crdt.graph.records import Metadata, Node
+from crdt.graph.records import LINKED_TYPES, Metadata, Node
 from crdt.graph.replaced_files import as_successor
 from crdt.graph.schema import WITHHELD
 from crdt.ids import NodeKey, check_key
@@ -77,7 +77,6 @@ IS_PERSONAL_COPY: Final = (
     f" AND json_extract(metadata, '$.\"{MOVED}\"[1]') = deleted_ms, 0))"
 )
 """SQL condition for `is_personal_copy`."""
-_MADE_FOR_LINKS: Final = ("placeholder", "tag")
 
 
 class Origin(msgspec.Struct, frozen=True, omit_defaults=True):
@@ -348,7 +347,7 @@ def is_marked(node: Node) -> bool:
 
 def is_made_for_link(kind: str, metadata: Metadata) -> bool:
     """Whether these are the type and metadata of a node that was made for a link."""
-    return kind in _MADE_FOR_LINKS and not as_used(metadata)
+    return kind in LINKED_TYPES and not as_used(metadata)
 
 
 def as_unused(metadata: Metadata) -> Metadata:

@@ -2,28 +2,37 @@
 
 import sys
 from collections.abc import Mapping
+from functools import cached_property
 from itertools import islice
 from typing import Final
 
 from crdt.errors import NotFoundError
 from crdt.graph.records import UNLISTED, Node
+from crdt.ids import DeviceId
 from crdt.index.graph_index import TRASHED, VISIBLE
 from crdt.read_model.node_reader import NodeReader
 from crdt.read_model.past.erasure_plan import ErasedNode, ErasureRequest, plan_erasure
 from crdt.read_model.past.history import (
     HistoryEntry,
     NodeVersion,
+    TextExcerpt,
     derived_changes,
+    excerpt,
     read_entries,
     read_trashed,
     read_version,
 )
-from crdt.read_model.past.node_past import FieldsBefore
+from crdt.read_model.past.mentions import Addressee
+from crdt.read_model.past.node_past import FieldsBefore, fields_of
+from crdt.read_model.past.revert_plan import NodeRevert, RevertedChanges, plan_revert
 from crdt.read_model.past.trash import trash_start_ms
 from crdt.read_model.past.undo_plan import StoredGraph, UndoPlan, plan_redo, plan_undo
+from crdt.read_model.past.unseen import UnseenNode, UnseenNodes, sequence_spans
 from crdt.read_model.rows import (
     read_node,
 )
+from crdt.store.bodies import load_text
+from crdt.store.devices import device_ids
 from crdt.store.erasures import ErasureKind, all_pending
 from crdt.store.sqlite_errors import store_errors
 from fractality_client.messages import Message
@@ -71,6 +80,48 @@ class HistoryReader(NodeReader):
         """Return a node in the trash and its text, or raise `NotFoundError`."""
         with store_errors():
             return read_trashed(self._connection, self._known(key))
+
+    @cached_property
+    def _unseen(self) -> UnseenNodes:
+        return UnseenNodes(self._connection, self._may_read)
+
+    def unseen(
+        self, seen: Mapping[int, int], person: Addressee
+    ) -> tuple[list[UnseenNode], dict[int, tuple[int, int]]]:
+        """Return `UnseenNodes.all` and `sequence_spans`, of one snapshot."""
+        return self.in_snapshot(
+            lambda store: (self._unseen.all(seen, person), sequence_spans(store))
+        )
+
+    def since_seen(
+        self, key: str, seen: Mapping[int, int]
+    ) -> tuple[NodeVersion | None, NodeVersion | None]:
+        """Return a node as last seen and as it is, without edges; None if absent."""
+        with store_errors():
+            number = self._known(key)
+            if self._index.states[number] == VISIBLE:
+                node, text = self.node(key), load_text(self._connection, number)
+            else:
+                node, text = self.trashed(key)
+            fields, former = self._unseen.last_seen(node, number, seen)
+        now = NodeVersion(fields_of(node), text, ())
+        return fields and NodeVersion(
+            fields, former, ()
+        ), None if node.deleted_ms else now
+
+    def revert_plan(
+        self, key: str, changes: RevertedChanges
+    ) -> tuple[NodeRevert, TextExcerpt] | None:
+        """Return what reverting does to a node and to its text, if anything."""
+        with store_errors():
+            graph, number = StoredGraph(self._connection, self._index), self._known(key)
+            plan = plan_revert(graph, number, changes)
+            return plan and (plan, excerpt(graph.text(number), plan.text))
+
+    def device_ids(self) -> dict[int, DeviceId]:
+        """Return the other devices by their local numbers."""
+        with store_errors():
+            return device_ids(self._connection)
 
     def erasure_plan(self, request: ErasureRequest) -> list[ErasedNode]:
         """Return the nodes that an erasure concerns, or raise `NotFoundError`."""

@@ -53,6 +53,7 @@ from crdt.ids import (
     format_id,
 )
 from crdt.keys.identity import Identity
+from crdt.replica.checkpoint_authors import attribute_changes
 from crdt.replica.graph_writer import GraphWriter
 from crdt.replica.merge import merge_energies, merge_update
 from crdt.replica.merging_bodies import merge_body
@@ -112,8 +113,11 @@ class CheckpointInstaller:
         identity: Identity,
         writer: GraphWriter,
         chains: ChainStore,
+        *,
+        is_shared: bool,
     ) -> None:
         """Continue the checkpoint that the store has begun, if any."""
+        self._is_shared = is_shared
         self._connection = connection
         self._identity = identity
         self._writer = writer
@@ -248,6 +252,10 @@ class CheckpointInstaller:
         with self._writer.checkpoint_batch(giver, now_ms) as batch:
             batch.origin = None
             batch.past.device = UNKNOWN_DEVICE
+            # A new member starts with nothing unseen. `_finish` finds the sequences.
+            own = roster.member(self._identity.device)
+            is_joining = not self._chains.heads and bool(own and own.inviter)
+            batch.past.sequence = int(self._is_shared and not is_joining)
             self._chains.write_brought(present.heads)
             knew = {
                 self._chains.number(d): h.sequence for d, h in present.heads.items()
@@ -363,6 +371,7 @@ class CheckpointInstaller:
             self._deleted = []
         heads = self._newer_heads(present)
         with self._writer.transaction():
+            self._attribute(present)
             self._chains.skip_to(heads)
             self._chains.raise_pasts(heads, present.heads)
             self._connection.execute("DELETE FROM checkpoint")
@@ -370,6 +379,15 @@ class CheckpointInstaller:
         self._begun = None
         self._writer.end_checkpoint()
         self._writer.report()
+
+    def _attribute(self, present: IncomingCheckpoint) -> None:
+        number, heads = self._chains.number, self._chains.heads
+        held = {
+            number(device): heads.get(device, EMPTY_CHAIN).sequence
+            for device in self._newer_heads(present)
+        }
+        sequence = present.heads.get(present.giver, EMPTY_CHAIN).sequence
+        attribute_changes(self._writer, held, (number(present.giver), max(sequence, 1)))
 
 
 def _read(connection: apsw.Connection) -> IncomingCheckpoint | None:

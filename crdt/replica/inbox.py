@@ -351,6 +351,7 @@ class Inbox:
             batch.origin = author, place[1]
         batch.is_delayed = place[1] <= self.backlog.get(place[0], 0)
         batch.past.device = author
+        batch.past.sequence = place[1] if self._is_shared else 0
         batch.past.begin()
         first_event = len(batch.events)
         self._chains.write_past(place[0], accepted.past)

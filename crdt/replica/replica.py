@@ -105,7 +105,11 @@ class Replica:
                 is_shared=is_shared,
             )
             self._installer = CheckpointInstaller(
-                self._connection, identity, self._writer, self._chains
+                self._connection,
+                identity,
+                self._writer,
+                self._chains,
+                is_shared=is_shared,
             )
             self._histories = Histories(
                 self._connection, identity, self._writer, self._chains

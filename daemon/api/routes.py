@@ -80,6 +80,7 @@ from daemon.api.graph import (
     thoughts,
     transfer,
     tree,
+    unseen,
 )
 from daemon.api.problems import ProblemError
 from daemon.api.routing import Call, Route
@@ -105,6 +106,7 @@ _DECLARED: Final = (
     *_declared(conflicts, duplicates, attention, pasting, path_states, recovery_phrase),
     *_declared(arranging, note_export, space_moves, edits, changes, token_requests),
     *_declared(phones, spaces, sharing, lifecycle, restore, internet, invitations),
+    *_declared(unseen),
     *_declared(pairing, enrolment, devices, outer_address, relays, folders),
     *_OF_CIRCLES,
 )

@@ -16,10 +16,11 @@ from crdt.graph.origin import origin_of
 from daemon.api.attention import owner_attention
 from daemon.api.attention_shapes import AttentionDocument
 from daemon.api.service import Service
+from daemon.api.unseen_changes import UnseenChanges
 from daemon.core.faults import logged
 
 if TYPE_CHECKING:
-    from daemon.notes.folders.status_note import ListedConflict
+    from daemon.notes.folders.status_note import ListedConflict, ListedMention
 
 logger = logging.getLogger(__name__)
 
@@ -107,7 +108,8 @@ async def _write(
             covered = [space] if is_shared else spaces
             has_conflicts = any(map(_is_conflict, shown))
             conflicts = await _conflicts(covered, root) if has_conflicts else []
-            text = status_note.status_text(conflicts, problems, url)
+            mentions = [] if is_covered else await _mentions(covered, root)
+            text = status_note.status_text(conflicts, problems, url, mentions)
             with suppress(FractalityError):  # the folder itself reports disk errors
                 await asyncio.to_thread(status_note.write_status, root, text)
 
@@ -123,6 +125,21 @@ def _code(entry: AttentionDocument) -> str | None:
 def _title(entry: AttentionDocument) -> str:
     subject = entry.subject or entry.kind.replace("_", " ").capitalize()
     return f"{entry.space_name}, {subject}" if entry.space_name else subject
+
+
+async def _mentions(spaces: Sequence[Service], vault: Path) -> list[ListedMention]:
+    """Return the unseen mentions and replies in the vault's files."""
+    from daemon.notes.folders.status_note import ListedMention
+
+    found = []
+    for space in (each for each in spaces if each.is_shared):
+        folders = {e.source: Path(e.path) for e in space.notes_folders.reports()}
+        for mention, origin in await UnseenChanges(space).mentions():
+            folder = folders.get(origin.source)
+            if folder and folder.is_relative_to(vault):
+                path = (folder / origin.item).relative_to(vault).as_posix()
+                found.append(ListedMention(mention.member, path, mention.line))
+    return found[:_MOST_CONFLICTS]
 
 
 async def _conflicts(spaces: Sequence[Service], vault: Path) -> list[ListedConflict]:

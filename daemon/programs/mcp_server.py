@@ -199,6 +199,17 @@ class GraphTools:
             found = with_clear_keys(graph, [_short(each) for each in nodes])
         return _list_data(found, start, "list_goes_on_at")
 
+    def unseen_changes(self, start: _Start = 0) -> str:
+        """List what other members changed in a shared space since the person looked.
+
+        Mentions of the person and replies to them come first. If not all fit, the last
+        one has `list_goes_on_at`, the next `start`.
+        """
+        with self._graph() as graph:
+            changes = graph.unseen().items[start : start + _MOST_ENTRIES]
+            found = with_clear_keys(graph, msgspec.to_builtins(changes))
+        return _list_data(found, start, "list_goes_on_at")
+
     def list_folder(
         self,
         folder: Annotated[str, Field(description="Its path; empty for the top")] = "",
@@ -446,6 +457,7 @@ def make_server(open_client: Callable[[], GraphClient], version: str) -> MCPServ
         tools.read_thought,
         tools.links,
         tools.recent_thoughts,
+        tools.unseen_changes,
         tools.list_folder,
         tools.circle_matches,
         tools.read_daily_note,

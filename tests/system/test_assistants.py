@@ -85,6 +85,7 @@ async def test_an_assistant_reads_and_writes(daemon: Daemon, api: Api) -> None:
         "read_thought",
         "links",
         "recent_thoughts",
+        "unseen_changes",
         "list_folder",
         "read_daily_note",
     }

@@ -210,13 +210,14 @@ def _excerpts(
                 room -= len(change.before.text) + len(text)
                 if room < 0:
                     break
-                found[change.id] = _excerpt(change.before.text, text)
+                found[change.id] = excerpt(change.before.text, text)
             text = change.before.text
         fields = earlier
     return found
 
 
-def _excerpt(before: str, after: str) -> TextExcerpt:
+def excerpt(before: str, after: str) -> TextExcerpt:
+    """Return the beginnings of what an edit of a text removed and added."""
     changes = difference(before, after)[:_MAX_PARTS]
     return TextExcerpt(
         _beginning(before[each.start : each.end] for each in changes),

@@ -29,6 +29,7 @@ from crdt.read_model.past.past_blocks import (
     rows_by_id,
     rows_of_node,
     rows_of_steps,
+    rows_since,
     write_blocks,
 )
 from crdt.store.devices import OWN_DEVICE
@@ -153,6 +154,13 @@ def fields_of(node: Node) -> FieldsBefore:
 def changes_of(connection: apsw.Connection, node: int) -> list[NodeChange]:
     """Return the changes of a node, the latest first."""
     return [_change(row) for row in rows_of_node(connection, node)]
+
+
+def changes_since(
+    connection: apsw.Connection, node: int, step: int
+) -> Iterator[NodeChange]:
+    """Yield the changes of a node from a step on, the oldest first."""
+    return map(_change, rows_since(connection, node, step))
 
 
 def latest_changes(connection: apsw.Connection, node: int) -> Iterator[NodeChange]:

@@ -57,6 +57,10 @@ _BLOCKS_OF_NODE: Final = (
 _OF_NODE: Final = (
     f"SELECT {_COLUMNS} FROM node_past WHERE node = ?1 UNION ALL {_BLOCKS_OF_NODE}"
 )
+_OF_NODE_SINCE: Final = (
+    f"SELECT {_COLUMNS} FROM node_past WHERE node = ?1 AND step >= ?2"
+    f" UNION ALL {_BLOCKS_OF_NODE} AND last_step >= ?2"
+)
 _OF_STEPS: Final = (
     f"SELECT {_COLUMNS} FROM node_past WHERE step BETWEEN ?1 AND ?2 AND id >="
     " (SELECT first_past FROM step WHERE id >= ?1 ORDER BY id LIMIT 1)"
@@ -109,6 +113,19 @@ def latest_rows(connection: apsw.Connection, node: int) -> Iterator[ChangeRow]:
 
     blocks = _read(connection, connection.execute(_BLOCKS_OF_NODE, (node,)), node=node)
     return heapq.merge(unpacked(), sorted(blocks, reverse=True), reverse=True)
+
+
+def rows_since(
+    connection: apsw.Connection, node: int, step: int
+) -> Iterator[ChangeRow]:
+    """Yield the changes of a node from a step on, the oldest first, and decompress each
+    text only when it is its turn.
+    """
+    found = connection.execute(_OF_NODE_SINCE, (node, step)).fetchall()
+    blocks = _read(connection, (e for e in found if e[1] is None), node=node)
+    rows = sorted((each for each in found if each[1] is not None), key=itemgetter(0))
+    packed_rows = sorted(row for row in blocks if row[2] >= step)
+    return heapq.merge(_read(connection, rows), packed_rows)
 
 
 def ids_of_node(connection: apsw.Connection, node: int) -> list[int]:

@@ -200,7 +200,7 @@ def former_node(
             fields = msgspec.structs.replace(fields, metadata=metadata)
         return FormerNode(fields, text, before.edges)
     if fields is not None:
-        fields = _merged_fields(fields, since.fields or present, present)
+        fields = merged_fields(fields, since.fields or present, present)
     merge = None
     if text is not None and since.text is not None:
         merge = merge_texts(since.text, graph.text(number), text)
@@ -356,7 +356,7 @@ def _edges_as_left(
     return found
 
 
-def _merged_fields(
+def merged_fields(
     before: FieldsBefore, after: FieldsBefore, present: FieldsBefore
 ) -> FieldsBefore:
     """Revert to `before` each of the `present` fields that still equals `after`."""

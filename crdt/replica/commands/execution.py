@@ -47,6 +47,7 @@ from crdt.graph.commands import (
     ResolveConflict,
     RestoreNode,
     RestoreVersion,
+    RevertChanges,
     Revive,
     SetAside,
     SetOrigin,
@@ -89,7 +90,7 @@ from crdt.replica.commands.preconditions import check_absent, check_expected
 from crdt.replica.commands.renames import merge_node, rename_node
 from crdt.replica.commands.tree_edits import edit_tree, move_nodes
 from crdt.replica.commands.tree_repair import repair_trees
-from crdt.replica.commands.undo import bring_back, undo
+from crdt.replica.commands.undo import bring_back, revert_changes, undo
 from crdt.replica.commands.whole_maps import (
     delete_map,
     keep_subtopics,
@@ -155,6 +156,8 @@ def execute(batch: WriteBatch, command: PlainCommand) -> Outcome:
             return _undo(batch, command)
         case RestoreVersion():
             return _restore_version(batch, command)
+        case RevertChanges():
+            return revert_changes(batch, command)
         case ResolveConflict():
             return resolve_conflict(batch, command)
         case AdoptConflicts():

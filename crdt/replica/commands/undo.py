@@ -6,6 +6,7 @@ Rule: both are new changes. Other devices get them like any others.
 import msgspec
 
 from crdt.errors import ConflictError, NotFoundError
+from crdt.graph.commands import RevertChanges
 from crdt.graph.origin import as_moved_back, is_made_for_link, is_unused
 from crdt.graph.placements import claims_in, with_claims, without_claims
 from crdt.graph.records import Edge, Node, is_same
@@ -17,9 +18,11 @@ from crdt.read_model.past.node_past import (
     fields_of,
     replaced_since,
 )
+from crdt.read_model.past.revert_plan import RevertedChanges, plan_revert
 from crdt.read_model.past.undo_plan import FormerNode, UndoPlan, former_node
 from crdt.replica.commands.conflict_recording import record_conflicts
 from crdt.replica.commands.nodes import from_trash, set_aside
+from crdt.replica.commands.outcome import Outcome
 from crdt.replica.commands.undo_trees import undoing_in_trees
 from crdt.replica.staging.write_batch import WriteBatch
 from fractality_client.messages import Message
@@ -48,7 +51,7 @@ def _stage_plan(batch: WriteBatch, plan: UndoPlan) -> None:
         else:
             _set_node(batch, number, node, deleted_ms=batch.now_ms)
     for number, former in plan.reverted.items():
-        revert(batch, number, former, is_undo=True)
+        _revert_as_edit(batch, number, former, is_undo=True)
 
 
 def bring_back(batch: WriteBatch, number: int, change: int) -> None:
@@ -70,7 +73,29 @@ def bring_back(batch: WriteBatch, number: int, change: int) -> None:
             "The note did not exist then. To remove it, use 'fractality rm'.",
         )
         raise ConflictError(message)
-    revert(batch, number, former_node(batch, number, node, before, None))
+    _revert_as_edit(batch, number, former_node(batch, number, node, before, None))
+
+
+def revert_changes(batch: WriteBatch, command: RevertChanges) -> Outcome:
+    """Stage the plans of `revert_plan`."""
+    batch.past.write()
+    changes = RevertedChanges(command.seen, command.through)
+    numbers = dict.fromkeys(map(batch.index.keys.number, command.keys))
+    plans = {n: plan for n in numbers if (plan := plan_revert(batch, n, changes))}
+    for number, plan in plans.items():
+        for former in plan.steps:
+            _revert_as_edit(batch, number, former)
+    return Outcome("", is_changed=bool(plans))
+
+
+def _revert_as_edit(
+    batch: WriteBatch, number: int, former: FormerNode, *, is_undo: bool = False
+) -> None:
+    """Revert a node, and make this device the last writer of its text."""
+    text = batch.text(number)
+    revert(batch, number, former, is_undo=is_undo)
+    if batch.is_visible(number) and batch.text(number) != text:
+        batch.note_edit(number)
 
 
 def revert(

@@ -58,7 +58,7 @@ def scrub_node(
     forget_versions(connection, number)
     for folder in read_with_removed(connection):
         forget_replaced(connection, folder, [node.key])
-    for table in ("property_change", "replaced_property"):
+    for table in ("property_change", "replaced_property", "unseen_change"):
         connection.execute(f"DELETE FROM {table} WHERE node = ?", (number,))
     compact_body(connection, number)
     erase_bases(connection, number)

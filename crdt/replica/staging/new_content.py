@@ -112,6 +112,7 @@ def _stage_plain(batch: WriteBatch, nodes: dict[int, Node]) -> None:
     rows.changed_nodes.update(nodes)
     rows.texts.update(nodes)
     rows.authors.update(dict.fromkeys(nodes, batch.past.device))
+    batch.past.note_new_nodes(nodes)
     if batch.origin is not None:
         batch.origins.update(dict.fromkeys(nodes, batch.origin))
     networks = {node.network for node in nodes.values()}

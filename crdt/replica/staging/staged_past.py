@@ -4,14 +4,15 @@ Rules of this file:
 1. What a command does first to a node, text or edge counts: that is what was there.
 2. Each command is a step of its own, unless several belong to one request.
 3. New nodes and edges are noted as ranges of row numbers, so that an import stays fast.
+4. In a shared space, other devices' changes are also noted as unseen.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 
 import apsw
 import msgspec
 
-from crdt.graph.records import Edge, Node, is_same
+from crdt.graph.records import LINKED_TYPES, Edge, Node, is_same
 from crdt.index.graph_index import VISIBLE, GraphIndex
 from crdt.read_model.past.large_deletions import text_to_keep
 from crdt.read_model.past.node_past import (
@@ -23,13 +24,16 @@ from crdt.read_model.past.node_past import (
     fields_of,
     first_new_node,
     is_typing_on,
+    last_step,
     last_text,
     latest_changes,
     write_change,
     write_plain,
     write_step,
 )
+from crdt.read_model.past.unseen import looks_different
 from crdt.store.devices import OWN_DEVICE
+from crdt.store.unseen_changes import Arrival, extend_unseen, write_unseen
 
 
 class _Replaced(msgspec.Struct):
@@ -54,7 +58,9 @@ class _Step(msgspec.Struct):
     first_edge: int
     new_from: int
     """The first node number that the step's request created; those need no history."""
+    sequence: int
     nodes: dict[int, _Replaced] = {}
+    arrivals: dict[int, Arrival] = {}
 
     @property
     def place(self) -> tuple[int, int]:
@@ -76,6 +82,8 @@ class StagedPast(msgspec.Struct, eq=False):
     device: int
     """Local number of the device that makes the next changes."""
     now_ms: int
+    sequence: int = 0
+    """That of the envelope with the next changes; 0 if they do not count as unseen."""
     _steps: list[_Step] = []
 
     def begin(self, request: bytes | None = None) -> None:
@@ -84,7 +92,8 @@ class StagedPast(msgspec.Struct, eq=False):
         if steps and request is not None and steps[-1].request == request:
             return
         place = len(self.index.keys) + 1, len(self.index.edges) + 1
-        if steps and not steps[-1].nodes and steps[-1].place == place:
+        is_empty = steps and not (steps[-1].nodes or steps[-1].arrivals)
+        if is_empty and steps[-1].place == place:
             steps.pop()
         if steps and request is not None and steps[-1].request == request:
             return
@@ -92,7 +101,7 @@ class StagedPast(msgspec.Struct, eq=False):
         if request is not None and not steps:
             # An import has many transactions, and its edges come after all nodes.
             new_from = first_new_node(self.connection, request) or new_from
-        steps.append(_Step(self.device, request, *place, new_from))
+        steps.append(_Step(self.device, request, *place, new_from, self.sequence))
 
     @property
     def request(self) -> bytes | None:
@@ -102,6 +111,11 @@ class StagedPast(msgspec.Struct, eq=False):
     def note_node(self, number: int, before: Node | None, after: Node | None) -> None:
         """Note that the fields of a node change."""
         step = self._step()
+        if step.sequence and after is not None and after.type not in LINKED_TYPES:
+            if before is None:
+                self.note_arrival(number, Arrival.NEW)
+            elif looks_different(fields_of(before), fields_of(after)):
+                self.note_arrival(number, Arrival.FIELDS)
         if before is None:
             if number < step.new_from:
                 step.replaced(number).was_absent = True
@@ -114,6 +128,19 @@ class StagedPast(msgspec.Struct, eq=False):
             replaced.is_deletion = True
         if replaced.fields is None and not replaced.was_absent:
             replaced.fields = fields
+
+    def note_arrival(self, number: int, arrival: Arrival) -> None:
+        """Note a change that the person has yet to see."""
+        step = self._step()
+        if step.sequence:
+            step.arrivals[number] = step.arrivals.get(number, arrival) | arrival
+
+    def note_new_nodes(self, nodes: Mapping[int, Node]) -> None:
+        """Note nodes that were staged in bulk, by number."""
+        if self.sequence:
+            for number, node in nodes.items():
+                if node.type not in LINKED_TYPES:
+                    self.note_arrival(number, Arrival.NEW)
 
     def note_text(self, number: int, before: str, *, is_typed: bool) -> None:
         """Note that the body of a node changes; `is_typed` if letter by letter."""
@@ -207,11 +234,15 @@ class StagedPast(msgspec.Struct, eq=False):
             changes = [
                 (number, each)
                 for number, replaced in step.nodes.items()
-                for each in self._versions(step.device, number, replaced)
+                for each in self._versions(step, number, replaced)
             ]
             if changes or end != (step.first_node, step.first_edge):
                 new = step.first_node, end[0], step.first_edge, end[1]
                 self._write(step, changes, new)
+            if step.arrivals:
+                envelope = step.device, step.sequence
+                place = last_step(self.connection) or 0, self.now_ms
+                write_unseen(self.connection, envelope, *place, step.arrivals)
         self._steps.clear()
 
     def _write(
@@ -246,12 +277,12 @@ class StagedPast(msgspec.Struct, eq=False):
         )
 
     def _versions(
-        self, device: int, number: int, replaced: _Replaced
+        self, step: _Step, number: int, replaced: _Replaced
     ) -> Iterator[_Replaced]:
         """Yield a step's history entry for a node, and one per large deletion."""
         texts = replaced.deleted_texts
         is_new_node = bool(texts) and replaced.text is None
-        if not is_new_node and self._is_kept(device, number, replaced):
+        if not is_new_node and self._is_kept(step, number, replaced):
             yield replaced
             last = replaced.text
         else:
@@ -261,14 +292,22 @@ class StagedPast(msgspec.Struct, eq=False):
                 yield _Replaced(text=text, is_typed=replaced.is_typed)
             last = text
 
-    def _is_kept(self, device: int, number: int, replaced: _Replaced) -> bool:
+    def _is_kept(self, step: _Step, number: int, replaced: _Replaced) -> bool:
         """Whether a change needs a history entry, unlike continued typing."""
         is_only_typed = replaced.is_typed and not (
             replaced.fields or replaced.edges or replaced.was_absent or replaced.is_lost
         )
-        return not is_only_typed or not is_typing_on(
-            self.connection, number, device, self.now_ms
-        )
+        store, now_ms = self.connection, self.now_ms
+        if not (is_only_typed and is_typing_on(store, number, step.device, now_ms)):
+            return True
+        if not step.sequence:
+            return False
+        # What the person has seen stays a version, to compare with.
+        if not extend_unseen(store, number, (step.device, step.sequence), now_ms):
+            return True
+        if not replaced.deleted_texts:
+            step.arrivals.pop(number, None)
+        return False
 
     def _step(self) -> _Step:
         if not self._steps:

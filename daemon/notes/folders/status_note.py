@@ -1,4 +1,4 @@
-"""Writes the status note, which lists conflicts and problems, at the top of a vault.
+"""Writes the status note, which lists mentions, conflicts and problems, in a vault.
 
 Rules of this file:
 
@@ -37,6 +37,10 @@ _OWN_START: Final = re.compile(
 _RESOLVING: Final = (
     "Both versions were kept. Edit the place in the note, or delete the conflict copy."
 )
+_MARKING_SEEN: Final = (
+    "They stay until you mark all as seen: under *Changes* in the web app, or with"
+    " `fractality log --mark-seen`."
+)
 _SIDE_CHARACTERS: Final = 200
 _DIGEST_BYTES: Final = 8
 
@@ -50,6 +54,15 @@ class ListedConflict(msgspec.Struct, frozen=True):
     sides: tuple[str, str] | None = None
 
 
+class ListedMention(msgspec.Struct, frozen=True):
+    """An unseen line that addresses the person."""
+
+    member: str
+    path: str
+    """The note's path in the vault."""
+    line: str
+
+
 class ListedProblem(msgspec.Struct, frozen=True):
     """A problem other than a conflict, as the status note shows it."""
 
@@ -59,20 +72,27 @@ class ListedProblem(msgspec.Struct, frozen=True):
 
 
 def status_text(
-    conflicts: Sequence[ListedConflict], problems: Sequence[ListedProblem], url: str
+    conflicts: Sequence[ListedConflict],
+    problems: Sequence[ListedProblem],
+    url: str,
+    mentions: Sequence[ListedMention] = (),
 ) -> str | None:
     """Return the status note's text; None if all is well. `url` is the web app's."""
-    if not conflicts and not problems:
+    if not (conflicts or problems or mentions):
         return None
     lines = [HEADER, ""]
+    if mentions:
+        lines += "## Mentions and replies", "", _MARKING_SEEN, ""
+        for mention in mentions:
+            note = _link(mention.path.removesuffix(".md"), mention.path)
+            lines.append(f"- {escaped_foreign(mention.member)} in {note}")
+            lines.append(f"    - {_side(mention.line)}")
+        lines.append("")
     if conflicts:
         lines += "## Conflicts", "", _RESOLVING, ""
         for each in conflicts:
-            name = escaped_foreign(each.name, starts_line=False, is_in_link=True)
-            target = each.path and quote(posixpath.join(".", each.path))
-            lines.append(
-                f"- [{name}]({target})" if target else f"- {escaped_foreign(each.name)}"
-            )
+            name = each.path and _link(each.name, each.path)
+            lines.append(f"- {name or escaped_foreign(each.name)}")
             lines += (f"    - {_side(side)}" for side in each.sides or ())
         lines.append("")
     if problems:
@@ -111,6 +131,11 @@ def write_status(vault: Path, text: str | None) -> None:
         disk.place(temporary, STATUS_NOTE, expected)
     finally:
         disk.discard(temporary)
+
+
+def _link(name: str, path: str) -> str:
+    shown = escaped_foreign(name, starts_line=False, is_in_link=True)
+    return f"[{shown}]({quote(posixpath.join('.', path))})"
 
 
 def _side(text: str) -> str:

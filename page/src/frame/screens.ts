@@ -19,6 +19,7 @@ export interface Screen {
 export const SCREENS: Record<string, Screen> = {
   home: { where: "whole", load: async () => Home, content: Home },
   trash: { where: "whole", load: async () => (await import("../lists/trash.tsx")).Trash },
+  changes: { where: "whole", load: async () => (await import("../changes/changes.tsx")).Changes },
   settings: { where: "whole", hasMessages: true, load: async () => (await import("../settings/settings.tsx")).Settings },
   alive: { where: "whole", load: async () => (await import("../lists/alive.tsx")).Alive },
   thought: { where: "over", load: async () => (await import("../thought/thought.tsx")).Thought },

@@ -4,7 +4,9 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { askForFolder, askForNote } from "../actions/arranging.ts";
 import { phone } from "../api/companion.ts";
+import { hasShared } from "../api/spaces.ts";
 import { Resting, useAnswer } from "../api/use_answer.ts";
+import { UnseenCount } from "../changes/signs.tsx";
 import { NewCount } from "../circles/new_count.tsx";
 import { newMap } from "../mind_map/new_map.ts";
 import { openToday, toggleTree } from "../palette/keys.ts";
@@ -88,6 +90,11 @@ export function Sidebar() {
         <ScreenLink screen="circles" icon="circles" name={texts.circles.name}>
           {!isStarting && <NewInCircles />}
         </ScreenLink>
+        {hasShared.value && (
+          <ScreenLink screen="changes" icon="changes" name={texts.changes.name}>
+            {!isStarting && <UnseenCount />}
+          </ScreenLink>
+        )}
         <ScreenLink screen="home" icon="activity" name={words.home} />
         <ScreenLink screen="trash" icon="trash" name={texts.alive.kinds.trash.name} />
         <ScreenLink screen="settings" icon="settings" name={words.settings} />

@@ -1,8 +1,8 @@
 // The versions of a note. Each shows what it changed, and can be restored.
 
-import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
-import type { ChangeDocument, DeviceDocument, DiffPart } from "../api/schema.ts";
+import type { ChangeDocument, DeviceDocument } from "../api/schema.ts";
 import type { NodeRef, SpaceId, VaultNode } from "../api/space.ts";
 import { canEdit, spaceWith } from "../api/spaces.ts";
 import { changesEdges, erases, useAnswer, useLast } from "../api/use_answer.ts";
@@ -11,6 +11,7 @@ import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { readable } from "../shell/reading.ts";
 import { tellUndoable } from "../shell/undo.ts";
 import { ago, clock, dayName, texts } from "../texts/texts.ts";
+import { Difference } from "./difference.tsx";
 
 const FIRST_ASKED = 50;
 const MOST_ASKED = 1000; // the daemon answers no more
@@ -102,11 +103,6 @@ function Version({ of: { space, key }, change, next, onClose }: VersionProps) {
     { space, path: { key }, query },
     erases,
   );
-  const box = useRef<HTMLElement>(null);
-  useLayoutEffect(
-    () => box.current?.querySelector("del, ins")?.scrollIntoView({ block: "center" }),
-    [diff === null],
-  );
   const restore = async () => {
     await ask("POST /v1/nodes/{key}/history/{change}/restore", {
       space,
@@ -121,18 +117,7 @@ function Version({ of: { space, key }, change, next, onClose }: VersionProps) {
     <Dialog title={title} onClose={onClose}>
       <p class="soft">{isFirst(change) ? words.firstVersion : words.aboutDiff}</p>
       <ErrorLine problem={problem} />
-      {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard scrolls it */}
-      <article ref={box} class="past-version" tabIndex={0}>
-        {diff && problem === null && (
-          <>
-            <h3 dir="auto">{marked(diff.label)}</h3>
-            <p class="past-properties">{marked(diff.properties)}</p>
-            <p class="past-text" dir="auto">
-              {marked(diff.body)}
-            </p>
-          </>
-        )}
-      </article>
+      <Difference of={problem === null ? diff : null} />
       <div class="dialog-ways">
         <Button onClick={onClose}>{texts.common.close}</Button>
         {canEdit(space) && next !== null && !change.changed.includes("deleted") && (
@@ -143,13 +128,6 @@ function Version({ of: { space, key }, change, next, onClose }: VersionProps) {
       </div>
     </Dialog>
   );
-}
-
-function marked(parts: readonly DiffPart[]) {
-  return parts.map(({ kind, text }, index) => {
-    const Mark = ({ same: "span", removed: "del", added: "ins" } as const)[kind];
-    return <Mark key={index}>{readable(text)}</Mark>;
-  });
 }
 
 /** Returns the name of the device that made a change, or an empty text for this one. In a shared space: of its member. */

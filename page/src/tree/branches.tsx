@@ -6,6 +6,7 @@ import { ask } from "../api/client.ts";
 import type { TreeEntry, TreeEntries } from "../api/schema.ts";
 import type { SpaceId } from "../api/space.ts";
 import { useReading } from "../api/use_answer.ts";
+import { UnseenDot } from "../changes/signs.tsx";
 import { shows, visits } from "../shell/panes.ts";
 import { Button } from "../shell/pieces.tsx";
 import { nameOf } from "../shell/reading.ts";
@@ -103,9 +104,11 @@ function Branch({ tree, way, branch }: { tree: Kind; way: string; branch: VaultE
             {isHolder && <span dir="auto">{name}</span>}
             {isHolder && count > 0 && <small>{figure(count)}</small>}
             {isShared && <small class="tree-shared">{words.shared}</small>}
+            {isHolder && space !== null && tree === "folder" && <UnseenDot of={{ space, key: `${branch.below}/` }} />}
           </button>
         )}
         {!isHolder && <Leaf of={key} space={space} name={name} state={state} />}
+        {!isHolder && space !== null && <UnseenDot of={{ space, key }} />}
       </div>
       {tree !== "tag" && mayArrange && (
         // The keyboard has the menu key and Shift+F10.

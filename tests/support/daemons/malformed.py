@@ -397,6 +397,13 @@ EXAMPLES: Final = {
     "PUT /v1/model": Example(),
     "GET /v1/models": Example(),
     "POST /v1/models/{name}/download": Example("absent", refusal=404),
+    "GET /v1/unseen": Example(),
+    "GET /v1/unseen/{key}": Example("a"),
+    "POST /v1/seen": Example(document={"position": ""}, broken={"position": ("x", 1)}),
+    "POST /v1/reverts": Example(
+        document={"member": "Ben", "keys": ["a"], "position": ""},
+        broken={"keys": ([], "a"), "position": ("x.1", None)},
+    ),
     "GET /v1/undo": Example(),
     "POST /v1/undo": Example(
         document={"step": 0}, broken={"selective": (1, None, "yes")}, refusal=409

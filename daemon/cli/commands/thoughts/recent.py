@@ -6,6 +6,7 @@ from typing import Any, Final
 
 import click
 
+from daemon.cli.commands.thoughts.unseen import print_unseen
 from daemon.cli.numbering import print_nodes
 from daemon.cli.numbers import WholeNumber
 from daemon.cli.output import Column, hint, print_json
@@ -40,10 +41,22 @@ def today(session: Session) -> None:
     show_default=True,
     help="Maximum number of results.",
 )
+@click.option(
+    "--new",
+    "is_new",
+    is_flag=True,
+    help="List all that other members changed in shared spaces since you looked.",
+)
+@click.option(
+    "--mark-seen", is_flag=True, help="Like --new, and mark these changes as seen."
+)
 @pass_session
-def log(session: Session, limit: int) -> None:
+def log(session: Session, limit: int, *, is_new: bool, mark_seen: bool) -> None:
     """List the most recently changed notes, and the device that changed each."""
-    _print_recent(session, {"limit": limit})
+    if is_new or mark_seen:
+        print_unseen(session, marks_seen=mark_seen)
+    else:
+        _print_recent(session, {"limit": limit})
 
 
 def _print_recent(session: Session, query: dict[str, str | int]) -> None:

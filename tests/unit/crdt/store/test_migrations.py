@@ -49,7 +49,7 @@ def test_texts_of_an_older_store_are_found(tmp_path: Path) -> None:
             *("past_block", "shard_block", "text_version", "unmerged_node"),
             *("property_change", "replaced_property", "merge_base", "agreed_folder"),
             *("file_text", "file_chunk", "base_text", "text_queue", "body_tail"),
-            *("feed_timeline", "scope_exit"),
+            *("feed_timeline", "scope_exit", "unseen_change"),
         ):
             database.writer.execute(f"DROP TABLE {table}")
         database.writer.execute(
