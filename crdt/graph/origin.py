@@ -312,6 +312,11 @@ def was_replaced(node: Node, digest: bytes | None = None) -> bool:
     return bool(tags) if digest is None else digest.hex()[:_DIGITS] in tags
 
 
+def was_last_replaced(node: Node, digest: bytes) -> bool:
+    """Whether this SHA-256 is the latest recorded earlier version of a node's file."""
+    return digest.hex()[:_DIGITS] in _tags(node.metadata, _REPLACED)[:1]
+
+
 def has_all_versions(node: Node, digests: Iterable[bytes]) -> bool:
     """Whether some SHA-256s include each recorded earlier version of a node's file."""
     return {*_tags(node.metadata, _REPLACED)} <= {e.hex()[:_DIGITS] for e in digests}

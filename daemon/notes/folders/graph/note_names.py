@@ -21,6 +21,7 @@ from crdt.graph.origin import (
     item_in,
     item_tag,
     origin_of,
+    was_last_replaced,
 )
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import visible_node
@@ -30,7 +31,7 @@ from daemon.attachments.described import described_file
 from daemon.formats.labels import label_of
 from daemon.formats.markdown.note_bytes import TITLE, told_label
 from daemon.formats.markdown.note_paths import note_origin
-from daemon.formats.markdown.notes import SUFFIX
+from daemon.formats.markdown.notes import SUFFIX, text_of
 from daemon.formats.markdown.relabelling import relabelling
 from daemon.formats.records import ExportedNode
 from daemon.formats.tar import ArchivedFile
@@ -161,7 +162,7 @@ class NewNames:
             return
         read = partial(read_content, folder=folder, note=agreed)
         content = self._replica.read_store(read)
-        if content is None:
+        if content is None or self._awaits_text(node, agreed, content):
             return
         found = relabelling(node, path, ArchivedFile(agreed.item, content))
         notes, commands = self._notes, list[Executable]()
@@ -176,6 +177,16 @@ class NewNames:
             commands += self.moving(key, item, origin.item)
         if commands:
             self._replica.apply(commands, self._wall_ms())
+
+    def _awaits_text(
+        self, node: ExportedNode, agreed: BaselineEntry, content: bytes
+    ) -> bool:
+        """Whether a node has the label of a later save, but still the text of its
+        baseline `content`: a long text arrives after its label.
+        """
+        stored = visible_node(self._replica, agreed.node)
+        is_later = stored is not None and was_last_replaced(stored, agreed.digest)
+        return is_later and text_of(content).body == (node.body or "")
 
 
 def _name_of(item: str) -> str:

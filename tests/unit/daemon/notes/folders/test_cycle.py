@@ -1,6 +1,7 @@
 """Two devices, each with a folder of the same notes."""
 
 import os
+import random
 import sys
 import traceback
 from collections.abc import Callable
@@ -22,6 +23,7 @@ from daemon.notes.folders.scan.settled_files import EMPTIED_MS
 from fractality_client import platform
 from tests.support.replicas.exchanging import give
 from tests.support.replicas.mirrored import Mirrored, MortalDisk, exchange
+from tests.support.replicas.replicas import deliver
 
 LINKING = """---
 up: "[[{0}]]"
@@ -243,21 +245,31 @@ def test_a_new_label_stands_where_the_old_one_did(
     assert laptop.labels() == {"a/tea": label} == phone.labels()
 
 
-def test_a_label_that_arrives_before_its_text_leaves_the_heading(
-    two: tuple[Mirrored, Mirrored],
+@pytest.mark.parametrize(
+    ("before", "top"),
+    [("# Report\n", ""), ("Words.\n", "# Report\n"), ("# Old\n", "# Report\n")],
+)
+def test_a_label_that_arrives_before_its_text_changes_nothing(
+    two: tuple[Mirrored, Mirrored], before: str, top: str
 ) -> None:
-    """A text without a heading at its top gives the name of the file as the label."""
+    """A long text takes several envelopes, and the first has its label."""
     laptop, phone = two
-    laptop.write("Draft.md", "# Report\n")
+    laptop.write("Draft.md", before)
     exchange(*two)
-    phone.do(PatchNode("Draft", label="Draft"))
-    exchange(*two)
-    assert laptop.read() == {"Draft.md": "# Report\n"} == phone.read()
+    words = random.Random(1).randbytes(700_000).hex(" ", 4)
+    laptop.write("Draft.md", text := f"{top}\n{words}\n\n{before * (not top)}")
+    laptop.settle()
+    laptop.replica.seal()
+    own = len(phone.device.envelopes())
 
-    phone.do(PutBody("Draft", "Words.\n"))
+    for envelope in laptop.device.envelopes():
+        deliver(envelope, phone.device)
+        phone.settle()
+        assert [*phone.read()] == ["Draft.md"]
     exchange(*two)
-    assert laptop.read() == {"Draft.md": "Words.\n"} == phone.read()
-    assert laptop.labels() == {"Draft": "Draft"}
+
+    assert len(phone.device.envelopes()) == own
+    assert laptop.read() == {"Draft.md": text} == phone.read()
 
 
 @pytest.mark.parametrize("cutter", [0, 1])
