@@ -5,10 +5,13 @@ characters of code and formulas to which no later rule may apply.
 """
 
 import re
+from bisect import bisect_left
 from collections.abc import Mapping
+from functools import cached_property
 from typing import Final
 from urllib.parse import unquote
 
+from daemon.formats.markdown.comment_callouts import COMMENT_TYPE
 from daemon.formats.markdown.inline_spans import InlineSpans
 from daemon.formats.markdown.links import LINK_TARGET, WIKI_LINK
 from daemon.formats.markdown.passages import reference_name
@@ -43,6 +46,7 @@ _NAME_IN_CODE: Final = re.compile(
 _MARKUP: Final = re.compile(
     r"%%|<!--|<%|`|~~~|!\[|\[\[(?![\d\s.,]++\])|\w::|</\w|<\w++\s++(?:[\w-]++=[\"']|hidden)"
     r"|\]\(<|\.md\b|%20|://|\[\^\w++\]|\s#[^\W\d]"
+    rf"|>\s*+{COMMENT_TYPE}"
 )
 _TEX_COMMENT: Final = re.compile(r"(\\.)|%.*")
 _HIDING_TAG: Final = re.compile(
@@ -111,7 +115,9 @@ class InlineReader:
         while found := _SIGN.search(text, at):
             sign, after = found[0], found.end()
             parts.append(text[at : found.start()])
-            if sign in _CLOSERS:
+            if sign == "%%" and self._is_stray(start + found.start(), end):
+                self.read_until = len(self._text)
+            elif sign in _CLOSERS:
                 self._skip(_CLOSERS[sign], start + after)
             elif sign == "$$":
                 parts.append(self._display_formula(start + after))
@@ -132,6 +138,22 @@ class InlineReader:
             at = max(after, self.read_until - start)
             del brackets[:-_MAX_BRACKETS]  # each level of brackets is joined again
         return "".join([*parts, text[at:]])
+
+    @cached_property
+    def _comment_marks(self) -> list[int]:
+        return [each.start() for each in re.finditer("%%", self._text)]
+
+    def _is_stray(self, at: int, end: int) -> bool:
+        """Whether a `%%` within a line may have no partner, as in "50%% more".
+
+        Paired with the start of a later comment, it would reveal that comment.
+        """
+        marks = self._comment_marks
+        return (
+            (len(marks) - bisect_left(marks, at)) % 2 == 1
+            and self._text.find("%%", at + 2, end) < 0
+            and bool(self._text[self._text.rfind("\n", 0, at) + 1 : at].strip("> \t"))
+        )
 
     def _skip(self, closer: str, start: int) -> None:
         """Skip the text up to a closing sign, or all the rest if there is none."""

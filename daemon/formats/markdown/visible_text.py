@@ -18,6 +18,7 @@ import msgspec
 
 from crdt.properties import front_matter
 from daemon.formats.markdown.block_parser import parse_blocks
+from daemon.formats.markdown.comment_callouts import comment_lines
 from daemon.formats.markdown.parse_cache import ParseCache
 from daemon.formats.markdown.passages import begins_table, reference_name
 from daemon.formats.markdown.visible_inline import (
@@ -78,7 +79,7 @@ class VisibleBlock(msgspec.Struct, frozen=True):
 class _Passage(msgspec.Struct, frozen=True):
     start: int
     type: str = "text"
-    """`text`, or a token type: `fence`, `code_block`, `formula` or `hr`."""
+    """`text`, `comment`, or a token type: `fence`, `code_block`, `formula` or `hr`."""
     level: int = 0
     language: str = ""
     is_closed: bool = False
@@ -117,15 +118,17 @@ def _read_blocks(body: str) -> list[VisibleBlock]:
 
 def _passages(text: str) -> list[_Passage]:
     """Return the blocks of a text, each up to the next one; the last marks the end."""
-    starts = [0, *accumulate(len(each) + 1 for each in text.split("\n"))]
-    found = {0: _Passage(0)}
+    lines = text.split("\n")
+    starts = [0, *accumulate(len(each) + 1 for each in lines)]
+    found, fenced = {0: _Passage(0)}, set[int]()
 
     def take(tokens: list[Token]) -> None:
         for token in (each for each in tokens if each.map and each.type != "inline"):
             first, end = (min(starts[at], len(text)) for at in token.map or ())
             if token.type == "fence":
-                lines = text[first:end].removesuffix("\n").count("\n")
-                is_closed = len(token.content.splitlines()) < lines
+                fenced.update(range(*token.map or ()))
+                line_ends = text[first:end].removesuffix("\n").count("\n")
+                is_closed = len(token.content.splitlines()) < line_ends
                 language = token.info.strip()
                 found[first] = _Passage(first, token.type, 0, language, is_closed)
             elif token.type in ("code_block", "formula", "hr"):
@@ -144,6 +147,12 @@ def _passages(text: str) -> list[_Passage]:
         if found[start].type == "text":  # the parser joins plain paragraphs
             for gap in _EMPTY_LINES.finditer(text, start, end):
                 found.setdefault(gap.end(), _Passage(gap.end()))
+    for comment in comment_lines(lines, fenced):
+        start, end = starts[comment.start], min(starts[comment.stop], len(text))
+        for at in comment:
+            found.pop(starts[at], None)
+        found[start] = _Passage(start, "comment")
+        found.setdefault(end, _Passage(end))
     return [found[at] for at in sorted(found)]
 
 
@@ -169,7 +178,10 @@ class _BlockReader:
             first = max(start, inline.read_until)
             if not text[first:end].strip():
                 continue
-            if passage.type == "text":
+            if passage.type == "comment":
+                inline.read(first, end)  # a `%%` in it may hide more
+                inline.read_until = max(inline.read_until, end)
+            elif passage.type == "text":
                 level = passage.level if first == start else 0
                 yield from self._prose(inline.read(first, end), level)
             elif first > start:

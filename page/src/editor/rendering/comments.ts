@@ -1,18 +1,41 @@
 // Removes the comments from a text that is rendered for other people.
 
+import { Text } from "@codemirror/state";
+import { COMMENT_TYPE, commentCallouts } from "../comment_callouts.ts";
 import { parser } from "../markdown_language.ts";
+import type { Span } from "../places.ts";
 
 const CODE = /^(?:InlineCode|FencedCode|CodeBlock|Escape)$/;
 
-/** Returns a text without its `%%` and HTML comments. In code, their marks are text. */
+interface Scan {
+  /** The text with its code blanked out. */
+  prose: string;
+  /** Where the editor sees a comment begin. */
+  opening: Set<number>;
+  /** The line numbers of fenced code. */
+  fenced: Set<number>;
+}
+
+/** Returns a text without its `%%`, HTML and callout comments. In code, their marks are text. */
 export function withoutComments(text: string): string {
-  if (!/%%|<!--/.test(text)) {
+  if (!/%%|<!--/.test(text) && !COMMENT_TYPE.test(text)) {
     return text;
   }
-  const { prose, opening } = scanned(text);
-  const marks = /%%|<!--/g;
+  const doc = Text.of(text.split("\n"));
+  const scan = scanned(text, doc);
+  // Both kinds are sought in the whole text: removing one first could take a mark of the other.
+  const comments = [...markedComments(text, scan), ...commentCallouts(doc, scan.fenced)];
   let kept = "";
-  let from = 0;
+  let at = 0;
+  for (const { from, to } of comments.sort((one, other) => one.from - other.from)) {
+    kept += text.slice(at, from);
+    at = Math.max(at, to);
+  }
+  return kept + text.slice(at);
+}
+
+function* markedComments(text: string, { prose, opening }: Scan): Generator<Span> {
+  const marks = /%%|<!--/g;
   let left = countMarks(prose);
   for (let mark = marks.exec(prose); mark !== null; mark = marks.exec(prose)) {
     const isHtml = mark[0] === "<!--";
@@ -26,20 +49,23 @@ export function withoutComments(text: string): string {
     const end = prose.indexOf(closing, mark.index + 2);
     const to = end === -1 ? text.length : end + closing.length;
     const hasOwnLines = text[mark.index - 1] === "\n" && text[to] === "\n";
-    kept += text.slice(from, mark.index);
-    from = to + Number(hasOwnLines);
+    yield { from: mark.index, to: to + Number(hasOwnLines) };
     left -= countMarks(prose.slice(mark.index, to));
     marks.lastIndex = to;
   }
-  return kept + text.slice(from);
 }
 
-/** Returns the text with its code blanked out, and where the editor sees a comment begin. */
-function scanned(text: string): { prose: string; opening: Set<number> } {
+function scanned(text: string, doc: Text): Scan {
   const opening = new Set<number>();
+  const fenced = new Set<number>();
   let prose = "";
   parser.parse(text).iterate({
     enter({ name, from, to }) {
+      if (name === "FencedCode") {
+        for (let line = doc.lineAt(from).number; line <= doc.lineAt(to).number; line++) {
+          fenced.add(line);
+        }
+      }
       if (CODE.test(name)) {
         prose += text.slice(prose.length, from) + " ".repeat(to - from);
         return false;
@@ -54,7 +80,7 @@ function scanned(text: string): { prose: string; opening: Set<number> } {
       return true;
     },
   });
-  return { prose: prose + text.slice(prose.length), opening };
+  return { prose: prose + text.slice(prose.length), opening, fenced };
 }
 
 function countMarks(text: string): number {
