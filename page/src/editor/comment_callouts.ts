@@ -19,6 +19,11 @@ const NESTED = /^[\s>]*[ \t]{2}>|^[ \t]+>/;
 const ITEM = /^[\s>]*(?:[-*+]|\d{1,9}[.)])\s/;
 const CODE_INDENT = 4;
 
+/** Whether a text that begins with a quote begins with a comment. */
+export function opensComment(quote: string): boolean {
+  return OPENING.exec(quote)?.[1] === "";
+}
+
 /** Returns what to remove from `doc` for each comment. `fenced` has the line numbers of fenced code. */
 export function commentCallouts(doc: Text, fenced: ReadonlySet<number>): Span[] {
   const found: Span[] = [];

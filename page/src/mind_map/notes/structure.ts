@@ -1,6 +1,7 @@
 // Finds the headings and list items of a note, and the lines that belong to each.
 
 import type { SyntaxNode } from "@lezer/common";
+import { opensComment } from "../../editor/comment_callouts.ts";
 import { blockParser } from "../../editor/markdown_language.ts";
 import type { Span } from "../../editor/places.ts";
 
@@ -121,7 +122,7 @@ function readBlocks(
       const inner = mark.nextSibling;
       const isLabel = inner !== null && inner.from < head.textAt;
       readBlocks(structure, isLabel ? inner.nextSibling : inner, item, item.to, false);
-    } else if (CONTAINER.test(node.name)) {
+    } else if (CONTAINER.test(node.name) && !isComment(text, node)) {
       const isInQuote = node.name === "Blockquote" || (isQuoted && parent === owner);
       readBlocks(structure, node.firstChild, parent, endOfNode(text, node), isInQuote);
     } else if (DEFINITION.test(node.name)) {
@@ -132,6 +133,11 @@ function readBlocks(
       }
     }
   }
+}
+
+/** Replies are no topics, so that a saved picture of the map has none. */
+function isComment(text: string, { name, from }: SyntaxNode): boolean {
+  return name === "Blockquote" && opensComment(text.slice(from, nextLine(text, from)));
 }
 
 function definitionAt(text: string, node: SyntaxNode): Definition {
