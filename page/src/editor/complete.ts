@@ -22,6 +22,7 @@ import { fileNameOf, readable, shortened } from "../shell/reading.ts";
 import { readVaultNodes } from "../api/whole_vault.ts";
 import { texts } from "../texts/texts.ts";
 import { headingCompletions } from "./complete_headings.ts";
+import { memberCompletions } from "./writing/comment_controls.ts";
 
 const MOST = 7;
 const MOST_LETTERS = 90; // of a label in a text
@@ -44,6 +45,7 @@ export function completions(of: NodeRef, isDendron: boolean) {
     (context: CompletionContext) => thoughts(context, of, isDendron),
     (context: CompletionContext) => headingCompletions(context, of, isDendron),
     (context: CompletionContext) => tagNames(context, of.space),
+    memberCompletions,
   ];
   return [autocompletion({ icons: false, defaultKeymap: false, override }), Prec.highest(keymap.of(keys)), wrapping];
 }

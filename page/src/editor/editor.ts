@@ -37,6 +37,7 @@ import { found, note, takeFocus } from "./preview/state.ts";
 import { type Printer, printerOf } from "./rendering/printing.ts";
 import { wholeCharacters } from "./whole_characters.ts";
 import { makeNoteLink, moveEntries, toggleList, toggleTask } from "./writing/commands.ts";
+import { comment, commentControls } from "./writing/comment_controls.ts";
 import { keys } from "./writing/keys.ts";
 import { lineEnds } from "./writing/line_ends.ts";
 import { pasting } from "./writing/pasting.ts";
@@ -71,6 +72,7 @@ const TOUCH_COMMANDS = {
   link: (view) => makeNoteLink(view) && startCompletion(view),
   outdent: moveEntries(false),
   indent: moveEntries(true),
+  comment,
 } satisfies Record<string, Command>;
 
 export type TouchCommand = keyof typeof TOUCH_COMMANDS;
@@ -149,7 +151,7 @@ function stateOf({ text, awareness }: LiveText, { space, key, title, isDendron, 
       EditorView.contentAttributes.of({ "aria-label": texts.thought.text, spellcheck: "true", dir: "auto" }),
       drawSelection(),
       dropCursor(),
-      canEdit(space) && !isReadOnly ? [placeholder(texts.thought.noText), pasting, wrapping] : readOnly,
+      canEdit(space) && !isReadOnly ? [placeholder(texts.thought.noText), pasting, wrapping, commentControls] : readOnly,
       lineEnds,
       wholeCharacters,
       middleClick,

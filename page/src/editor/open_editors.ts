@@ -10,6 +10,10 @@ export interface EditorCommands {
   foldAll(): void;
   unfoldAll(): void;
   insertTable(): void;
+  comment(): void;
+  /** These two work on the comment at the caret. */
+  reply(): void;
+  resolve(): void;
   /** Writes at the caret, as one step of undo. */
   insert(text: string): void;
 }

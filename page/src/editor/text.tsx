@@ -75,7 +75,7 @@ export function Text({ node, onEditor }: TextProps) {
         {editor === null && isLate && <Waiting of={node} />}
         <ErrorLine problem={problem} onRetry={retry} />
       </div>
-      {editor && host.current && canEdit(node.space) && !fileOf(node) && <TouchBar editor={editor} host={host.current} />}
+      {editor && host.current && canEdit(node.space) && !fileOf(node) && <TouchBar editor={editor} host={host.current} canComment={node.space !== null} />}
     </>
   );
 }

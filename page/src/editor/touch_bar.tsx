@@ -4,7 +4,7 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { texts } from "../texts/texts.ts";
 import type { OpenEditor, TouchCommand } from "./editor.ts";
 
-const words = texts.note;
+const words = { ...texts.note, comment: texts.comments.comment };
 
 const ICONS: Record<TouchCommand, string> = {
   task: "M2.5 2.5h11v11h-11zM5 8l2.2 2.2L11 6",
@@ -12,11 +12,17 @@ const ICONS: Record<TouchCommand, string> = {
   link: "M4 3H1.5v10H4M7 3H4.5v10H7M9 3h2.5v10H9M12 3h2.5v10H12",
   outdent: "M8 4h6M8 8h6M8 12h6M5 5L2 8l3 3",
   indent: "M8 4h6M8 8h6M8 12h6M2 5l3 3-3 3",
+  comment: "M2 3h12v8H7l-3 3v-3H2z",
 };
 const NAMED: readonly TouchCommand[] = ["task", "list", "link"];
 
+interface ButtonsProps {
+  editor: OpenEditor;
+  canComment: boolean;
+}
+
 /** Shows the buttons while somebody writes in `host` on a touch screen. */
-export function TouchBar({ editor, host }: { editor: OpenEditor; host: HTMLElement }) {
+export function TouchBar({ editor, canComment, host }: ButtonsProps & { host: HTMLElement }) {
   const [isWriting, setWriting] = useState(false);
   useLayoutEffect(() => {
     const ending = new AbortController();
@@ -27,10 +33,13 @@ export function TouchBar({ editor, host }: { editor: OpenEditor; host: HTMLEleme
     follow();
     return () => ending.abort();
   }, [editor, host]);
-  return isWriting ? <Buttons editor={editor} /> : null;
+  return isWriting ? <Buttons editor={editor} canComment={canComment} /> : null;
 }
 
-function Buttons({ editor }: { editor: OpenEditor }) {
+function Buttons({ editor, canComment }: ButtonsProps) {
+  const commands = (Object.keys(ICONS) as TouchCommand[]).filter(
+    (name) => canComment || name !== "comment",
+  );
   const bar = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const ending = new AbortController();
@@ -65,7 +74,7 @@ function Buttons({ editor }: { editor: OpenEditor }) {
       popover="manual"
       onMouseDown={(event) => event.preventDefault()} // the editor keeps the focus, and so the keyboard stays
     >
-      {(Object.keys(ICONS) as TouchCommand[]).map((name) => (
+      {commands.map((name) => (
         <button
           key={name}
           type="button"

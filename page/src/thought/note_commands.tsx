@@ -35,3 +35,17 @@ export function editingCommands({
     { name: words.unfoldAll, isDisabled, run: () => editor?.unfoldAll() },
   ];
 }
+
+/** Comments are signed with the name of a member, so only shared notes get them. */
+export function commentCommands({ node }: Pick<NoteMenuContext, "node">): MenuEntry[] {
+  const editor = editorFor(node);
+  if (editor === undefined || node.space === null || !canEdit(node.space)) {
+    return [];
+  }
+  const { comment, keys, replyToComment, resolveComment } = texts.comments;
+  return [
+    { name: comment, keys, run: editor.comment },
+    { name: replyToComment, run: editor.reply },
+    { name: resolveComment, run: editor.resolve },
+  ];
+}

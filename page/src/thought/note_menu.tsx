@@ -24,7 +24,7 @@ import { goIn, openNote } from "../shell/route.ts";
 import { texts } from "../texts/texts.ts";
 import { setPinned } from "../tree/pins.ts";
 import { arrange } from "../tree/texts.ts";
-import { editingCommands } from "./note_commands.tsx";
+import { commentCommands, editingCommands } from "./note_commands.tsx";
 import { showTab } from "./panel_state.ts";
 import { words } from "./texts.ts";
 
@@ -82,6 +82,7 @@ export function noteMenu(context: NoteMenuContext): (MenuEntry | Submenu)[] {
     "separator",
     isOnline && (template ?? false),
     submenu(words.menus.add, adding),
+    hasText && submenu(texts.comments.name, commentCommands(context)),
     "separator",
     submenu(words.menus.export, outputCommands(node)),
     isOnline && submenu(texts.circles.name, circleCommands(context)),

@@ -5,6 +5,7 @@ import { unfoldAll } from "@codemirror/language";
 import { ViewPlugin } from "@codemirror/view";
 import { type EditorCommands, openEditors } from "../open_editors.ts";
 import { note, takeFocus } from "../preview/state.ts";
+import { comment, reply, resolve } from "./comment_controls.ts";
 import { foldAll } from "./fold_controls.ts";
 import { insertTable } from "./table_commands.ts";
 
@@ -18,6 +19,9 @@ export const menuCommands = ViewPlugin.define((view) => {
       insertTable(view);
       takeFocus(view, false);
     },
+    comment: () => comment(view),
+    reply: () => reply(view),
+    resolve: () => resolve(view),
     insert(text) {
       const { to } = view.state.selection.main; // what is selected stays
       const insert = text.replace(/\r\n/g, "\n");
