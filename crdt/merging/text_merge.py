@@ -266,7 +266,11 @@ def _merged_block(
     if one.key == two.key:  # spaces at the end of a line can be a line break
         return MergedText(_changed(*texts) if old else max(texts, key=len))
     if old and old.key in (one.key, two.key):
-        return MergedText(two.text if old.key == one.key else one.text)
+        edited = two.text if old.key == one.key else one.text
+        ends = [each[len(each.rstrip()) :] for each in texts]
+        if edited.rstrip() + ends[0] == edited:  # the other side's last blanks stay
+            edited = edited.rstrip() + _changed(*ends)
+        return MergedText(edited)
     if one.kind is BlockKind.FENCE:
         return _merged_fence(*texts)
     if one.kind is BlockKind.TABLE:

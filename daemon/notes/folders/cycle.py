@@ -571,6 +571,11 @@ class FolderCycle:
             touched.update(self._graph.changed_editor_keys())
             self._are_folders_due = True
         gone, renamed = self._learn(touched)
+        # The cache may lag: a note whose path another now has may have moved, too.
+        if clashing := self._nodes.clashing(touched):
+            touched |= clashing
+            more_gone, more_renamed = self._learn(clashing)
+            gone, renamed = gone + more_gone, renamed + more_renamed
         # A note's properties do not name deleted nodes, so the notes that link to them
         # may change.
         self._touched |= self._graph.linking(gone)

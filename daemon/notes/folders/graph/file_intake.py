@@ -53,6 +53,7 @@ from daemon.notes.folders.graph.save_base import base_for_changed_note
 from daemon.notes.folders.graph.stale_saves import OPEN_MS, SaveOrigin, StaleSaves
 from daemon.notes.folders.graph.unseen_conflicts import UnseenConflicts
 from daemon.notes.folders.in_owner import InOwner
+from daemon.notes.folders.match.former_paths import resembles
 from daemon.notes.folders.note_paths import item_at, marked_path
 from daemon.notes.folders.plan.states import NodeNow
 from daemon.notes.imports.changed_notes import is_as_read
@@ -292,9 +293,11 @@ class FileIntake:
         if read.agreed is not None:
             return None
         since_ms = self._wall_ms() - OPEN_MS
-        return first_meetings.loaded_before_deletion(
+        base = first_meetings.loaded_before_deletion(
             replica, key, read.content, since_ms
         )
+        # Otherwise it is a new note, whose name has become free.
+        return base if base is not None and resembles(read.content, base) else None
 
     def _origin_of(self, replica: Replica, read: ReadNote, held: bytes) -> SaveOrigin:
         """Return the merge base of a saved file; its last synced content is `held`."""

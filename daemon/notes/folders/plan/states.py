@@ -1,6 +1,6 @@
 """The inputs of a plan: the baseline, and the current state of files and nodes."""
 
-from collections.abc import Callable, Container, Mapping
+from collections.abc import Callable, Container, Iterable, Mapping
 from enum import Enum, auto
 
 import msgspec
@@ -94,6 +94,12 @@ class FolderNodes:
     def with_item(self, item: str) -> list[NodeNow]:
         """Return the visible nodes at exactly the path `item`."""
         return [each for each in self.named(item) if each.item == item]
+
+    def clashing(self, keys: Iterable[NodeKey]) -> set[NodeKey]:
+        """Return all nodes at the paths that these share with other nodes."""
+        nodes = filter(None, map(self.visible.get, keys))
+        groups = (self.with_item(each.item) for each in nodes)
+        return {each.key for group in groups if len(group) > 1 for each in group}
 
 
 type Scanned = Mapping[str, FileNow | None]
