@@ -40,7 +40,9 @@ function Folder({ space }: { space: string }) {
       <header>
         <h2 dir="auto">{spaceName(space)}</h2>
         {isListed && list.items.length > 0 && (
-          <Button onClick={() => ask("POST /v1/seen", { space, body: { position: list.position } })}>
+          <Button
+            onClick={() => ask("POST /v1/seen", { space, body: { position: list.position } })}
+          >
             {words.markSeen}
           </Button>
         )}
@@ -66,7 +68,11 @@ function Rows({ space, list }: { space: string; list: UnseenList }) {
   const items = rows.filter(({ key }) => selected.has(key));
   const isAll = items.length === rows.length;
   const toggle = (key: string) =>
-    setSelected(new Set(selected.has(key) ? [...selected].filter((each) => each !== key) : [...selected, key]));
+    setSelected(
+      new Set(
+        selected.has(key) ? [...selected].filter((each) => each !== key) : [...selected, key],
+      ),
+    );
   const choose = (name: string) => {
     setChosen(name);
     setSelected(new Set());
@@ -95,12 +101,14 @@ function Rows({ space, list }: { space: string; list: UnseenList }) {
           </Button>
         )}
         {maySelect && items.length > 0 && (
-          <Button onClick={() => setReverted({ ...list, items })}>{words.revertSome(items.length)}</Button>
+          <Button onClick={() => setReverted({ ...list, items })}>
+            {words.revertSome(items.length)}
+          </Button>
         )}
       </p>
       <ul>
         {rows.slice(0, limit).map((change) => (
-          <li key={change.key}>
+          <li key={change.key} class="changes-row">
             {maySelect && (
               <input
                 type="checkbox"
@@ -116,7 +124,12 @@ function Rows({ space, list }: { space: string; list: UnseenList }) {
       {rows.length > limit && <Button onClick={() => setLimit(4 * limit)}>{words.more}</Button>}
       {opened && <UnseenDifference space={space} change={opened} onClose={() => setOpened(null)} />}
       {reverted && member !== undefined && (
-        <RevertPreview space={space} member={member} list={reverted} onClose={() => setReverted(null)} />
+        <RevertPreview
+          space={space}
+          member={member}
+          list={reverted}
+          onClose={() => setReverted(null)}
+        />
       )}
     </>
   );

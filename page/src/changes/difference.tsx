@@ -31,7 +31,10 @@ export function UnseenDifference({ space, change, onClose }: Props) {
       <Difference of={problem === null ? value : null} />
       <div class="dialog-ways">
         <Button onClick={onClose}>{texts.common.close}</Button>
-        <Button kind="main" onClick={() => goIn(space, kind === "deleted" ? "trash" : "thought", key)}>
+        <Button
+          kind="main"
+          onClick={() => goIn(space, kind === "deleted" ? "trash" : "thought", key)}
+        >
           {texts.changes.open}
         </Button>
       </div>

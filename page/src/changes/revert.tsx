@@ -43,7 +43,9 @@ export function RevertPreview({ space, member, list, onClose }: Props) {
           return (
             <li key={change.key}>
               <span dir="auto">{pathOf(change)}</span>
-              <small>{planned && (planned.conflict ? words.conflict : words.effects[planned.effect])}</small>
+              <small>
+                {planned && (planned.conflict ? words.conflict : words.effects[planned.effect])}
+              </small>
               <small dir="auto">
                 {planned?.text?.removed && <del>{planned.text.removed}</del>}{" "}
                 {planned?.text?.added && <ins>{planned.text.added}</ins>}

@@ -48,7 +48,10 @@ export function followUnseen(space: string): () => void {
   void read();
   // Seen marks are recorded in the personal land.
   const stop = afterEvents(
-    (event) => (event.space === space ? /^(?:node|history)\./.test(event.type) : event.type === "land.changed"),
+    (event) =>
+      event.space === space
+        ? /^(?:node|history)\./.test(event.type)
+        : event.type === "land.changed",
     read,
   );
   return () => {

@@ -41,6 +41,7 @@ CLASSES = {
         "identity: a wrong place",
         "identity: two files",
         "truth: a conflict is gone",
+        "truth: a wrong list of changes",
         "truth: a move shows as a deletion",
     ),
     NEEDLESS: ("quiet: a needless conflict", "quiet: a needless question"),

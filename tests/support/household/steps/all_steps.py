@@ -12,11 +12,12 @@ from tests.support.household.steps import (
     outsiders,
     sharing,
     texts,
+    unseen,
 )
 
 STEPS = {
     name: each
-    for module in (devices, texts, files, sharing, outsiders, layout)
+    for module in (devices, texts, files, sharing, outsiders, layout, unseen)
     for name, each in vars(module).items()
     if hasattr(each, "weight")
 }

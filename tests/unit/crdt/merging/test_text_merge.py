@@ -242,3 +242,9 @@ def test_a_contradiction_is_a_conflict(base, one, two, merged):
     text, other, (conflict,), _ = merge_texts(base, one, two)
     assert (text, other) == (merged, None)
     assert [with_side(text, [conflict], side) for side in (0, 1)] == [one, two]
+
+
+def test_a_space_that_was_just_typed_stays():
+    """Another program changes the line, while the person is between two words."""
+    merged = merge_texts("bread and\n", "bread and \n", "BREAD and\n")
+    assert merged.text == "BREAD and \n"
