@@ -14,6 +14,7 @@ from crdt.read_model.node_reader import NodeReader
 from crdt.read_model.rows import (
     read_node,
 )
+from crdt.read_model.text_search.conditions import QueryCondition
 from crdt.read_model.text_search.file_texts import (
     FileText,
     read_file_text,
@@ -24,6 +25,7 @@ from crdt.read_model.text_search.hits import Hit, Search, Similarity
 from crdt.read_model.text_search.languages import are_english, sampled_bodies
 from crdt.read_model.text_search.names import labelled_like
 from crdt.read_model.text_search.operators import ParsedQuery, SearchCondition
+from crdt.read_model.text_search.task_search import FoundTasks, TaskSearch
 from crdt.read_model.text_search.text_index import (
     has_queued_bodies,
     load_some_vocabulary,
@@ -87,6 +89,16 @@ class SearchReader(NodeReader):
             return Filter(self._texts, self._index.vocabulary, self.tagged).scope(
                 condition
             )
+
+    def tasks(self, query: QueryCondition, scopes: Sequence[NodeScope]) -> FoundTasks:
+        """Return every task that the task operators of a query find."""
+        with store_errors():
+            notes = Filter(self._texts, self._index.vocabulary, self.tagged)
+            return self._task_search.find(query, notes, scopes)
+
+    @cached_property
+    def _task_search(self) -> TaskSearch:
+        return TaskSearch(self._connection)
 
     def load_some_words(self) -> bool:
         """Load some of the vocabulary for searches; return whether more is left."""

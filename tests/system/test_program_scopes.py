@@ -112,6 +112,16 @@ class Writer:
         edits = {"edits": [{"op": "append", "text": self.text()}]}
         return self.api.request("POST", node_path(self.key(), "/edits"), edits)
 
+    def tick_task(self):
+        path, text = node_path(self.key()), f"\n\n- [ ] {self.dice.choice(LURES)}"
+        self.api.request(
+            "POST", f"{path}/edits", {"edits": [{"op": "append", "text": text}]}
+        )
+        tasks = self.api.get("/v1/tasks")["items"]
+        task = self.dice.choice(tasks or [{"id": "a", "node": {"key": "diary"}}])
+        path = node_path(task["node"]["key"], "/tasks")
+        return self.api.request("POST", path, {"id": task["id"], "done": True})
+
     def folder(self):
         return self.dice.choice(("notes/Open", "notes/Open/Below", "notes/Private"))
 
@@ -153,6 +163,7 @@ WRITES = {
     "PUT /v1/files": Writer.put_file,
     "POST /v1/nodes/{key}/files": Writer.attach,
     "POST /v1/nodes/{key}/edits": Writer.edit_text,
+    "POST /v1/nodes/{key}/tasks": Writer.tick_task,
     "POST /v1/tree/notes": Writer.new_note,
     "POST /v1/tree/move": Writer.move,
     "POST /v1/daily-notes": Writer.daily_note,

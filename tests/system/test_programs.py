@@ -33,6 +33,7 @@ EXAMPLES: Final[dict[str, tuple[str, Any]]] = {
     "PATCH /v1/nodes/{key}": ("", {"label": "water"}),
     "POST /v1/mind-maps/{key}/edits": ("", {"edits": []}),
     "POST /v1/nodes/{key}/edits": ("", {"edits": [{"op": "append", "text": "a"}]}),
+    "POST /v1/nodes/{key}/tasks": ("", {"id": "a", "done": True}),
     "POST /v1/nodes/{key}/pulse": ("", {}),
     "POST /v1/nodes/{key}/files": ("?name=roof.png", None),
 }

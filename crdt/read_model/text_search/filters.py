@@ -86,9 +86,9 @@ class Filter:
         self._texts = texts
         self._forms = WordForms(vocabulary)
         self._tagged = tagged
-        self._limit = TimeLimit(MAX_SECONDS)
+        self.limit = TimeLimit(MAX_SECONDS)
         self._words = cache(self._query_words)
-        self._predicates = Predicates(self._limit, self._words)
+        self.predicates = Predicates(self.limit, self._words)
 
     def scope(self, condition: SearchCondition) -> MatchingNodes:
         """Return the nodes that match a condition."""
@@ -113,12 +113,19 @@ class Filter:
             is_complete_by_words=by_words,
         )
 
+    def tests(
+        self, condition: SearchCondition
+    ) -> tuple[Callable[[int], bool], Callable[[WrittenTexts], bool]]:
+        """Return whether a node can match by the indexes, and the exact test."""
+        bounds = self._bounds(condition, None)
+        return _membership(bounds.possible), bounds.holds
+
     def _read(self, nodes: int, bounds: _Bounds, found: list[int]) -> bool:
         """Add the matching nodes of a bit set to `found`; return False on timeout."""
         connection = self._texts.connection
         try:
             for number in _numbers(self._visible(nodes)):
-                self._limit.check()
+                self.limit.check()
                 node = read_node(connection, number)
                 if node and bounds.holds(WrittenTexts(connection, number, node)):
                     found.append(number)
@@ -157,10 +164,10 @@ class Filter:
             case Within():
                 return self._within(condition, within)
             case Property(name):
-                holds = self._predicates.of_properties(condition)
+                holds = self.predicates.of_properties(condition)
                 return _known(0, self._named(name), lambda node: holds(node.properties))
             case Text(text) if within == "tag":
-                self._limit.check()
+                self.limit.check()
                 tag = normalized("NFC", text).lower().lstrip("#").strip("/")
                 return _exactly(_bits(self._tagged(tag)))
             case _:
@@ -187,7 +194,7 @@ class Filter:
             possible = self._possible(condition)
         else:
             possible = sure | self._matching(f"properties : ({_all_of(words)})")
-        holds = self._predicates.of_texts(condition)
+        holds = self.predicates.of_texts(condition)
         return _known(
             sure,
             possible,
@@ -207,17 +214,17 @@ class Filter:
         return self._matching(f"properties : ({expression})") if expression else _ALL
 
     def _matching(self, expression: str) -> int:
-        self._limit.check()
+        self.limit.check()
         return _bits(self._texts.matching(expression))
 
     def _with_path(self, condition: SearchCondition, *, is_whole: bool) -> _Bounds:
-        holds, paths = self._predicates.of_path(condition), self._paths
+        holds, paths = self.predicates.of_path(condition), self._paths
         found: list[int] = []
         for at in reversed(range(len(paths))):
             number, path = paths[at]
             try:
                 if at % 1024 == 0:
-                    self._limit.check()
+                    self.limit.check()
                 if holds(path if is_whole else path.rpartition("/")[2]):
                     found.append(number)
             except TimeoutError:
@@ -231,7 +238,7 @@ class Filter:
         return sorted(read_paths(self._texts.connection))
 
     def _query_words(self, text: Text) -> Sequence[QueryWord]:
-        self._limit.check()
+        self.limit.check()
         return words_of(text, self._forms, self._texts.count)
 
 

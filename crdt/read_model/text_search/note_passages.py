@@ -27,21 +27,26 @@ def passages_of(kind: str, text: str) -> Iterator[str]:
     elif kind == "section":
         yield from _sections(text)
     elif kind == "block":
-        yield from ("\n".join(lines) for _, _, lines in _blocks(text))
+        yield from ("\n".join(lines) for _, _, lines in blocks_of(text))
     else:
         yield from (task for _, task in tasks_of(kind, text))
 
 
 def tasks_of(kind: str, text: str) -> Iterator[tuple[int, str]]:
     """Yield (line from 1, text) for `task`, `task-todo` or `task-done`."""
-    for line, found, (first, *rest) in _blocks(text) if _BOX.search(text) else ():
+    for line, found, lines in blocks_of(text) if _BOX.search(text) else ():
         if found.startswith(kind):
-            yield line, "\n".join([first.partition("]")[2].lstrip(), *rest])
+            yield line, task_text(lines)
+
+
+def task_text(lines: list[str]) -> str:
+    """Return the block of a task without its list marker and checkbox."""
+    return "\n".join([lines[0].partition("]")[2].lstrip(), *lines[1:]])
 
 
 def _sections(text: str) -> Iterator[str]:
     section: list[str] = []
-    for _, kind, lines in _blocks(text):
+    for _, kind, lines in blocks_of(text):
         if kind == "heading" and section:
             yield "\n".join(section)
             section = []
@@ -49,7 +54,7 @@ def _sections(text: str) -> Iterator[str]:
     yield "\n".join(section)
 
 
-def _blocks(text: str) -> Iterator[tuple[int, _Kind, list[str]]]:
+def blocks_of(text: str) -> Iterator[tuple[int, _Kind, list[str]]]:
     """Yield paragraphs, headings, code, and list items without their children.
 
     Each comes with the number of its first line.

@@ -48,6 +48,11 @@ VECTOR_SECONDS: Final = 60.0
 """The default wait for the model in a search by meaning alone, which has
 no fallback.
 """
+CUT_SHORT: Final = Message(
+    "search.cut_short",
+    "Results may be missing: the operators could not be checked against all notes"
+    " in time. Narrow the search, for example with a phrase, tag: or path:.",
+)
 _WINDOW_MS: Final = {"h": 3_600_000, "d": 86_400_000}
 _ONE: Final = 10_000
 _MOST_SKIPPED: Final = 100_000
@@ -88,7 +93,7 @@ async def search(call: ScopedCall, query: shapes.SearchQuery) -> web.Response:
                 "it is too far into the results; search for more words",
             ),
         )
-    parsed = await _parsed(call, query)
+    parsed = await parsed_query(call, query.q, is_asked=query.syntax == "operators")
     scopes, meaning = await _scopes(call, query, parsed), call.service.meaning
     has_text = parsed.has_plain_words or bool(parsed.text)
     question = cause = None
@@ -270,13 +275,12 @@ async def _pattern(
     )
 
 
-async def _parsed(call: ScopedCall, query: shapes.SearchQuery) -> ParsedQuery:
+async def parsed_query(call: ScopedCall, text: str, *, is_asked: bool) -> ParsedQuery:
     """Read the operators, unless the text is the name of a note: `Plan [draft]`."""
-    plain, parsed = ParsedQuery(query.q), parse_query(query.q)
-    is_asked = query.syntax == "operators"
+    plain, parsed = ParsedQuery(text), parse_query(text)
     if parsed.condition is None:
         return parsed if is_asked else plain
-    is_title = await call.service.read(lambda reader: reader.has_title(query.q))
+    is_title = await call.service.read(lambda reader: reader.has_title(text))
     if is_asked and not is_title:
         return parsed
     if is_asked:
@@ -291,7 +295,7 @@ async def _parsed(call: ScopedCall, query: shapes.SearchQuery) -> ParsedQuery:
             "The query was searched as plain words. To apply its operators, set the"
             " option 'syntax' to 'operators'.",
         )
-    return ParsedQuery(query.q, None, remark if is_asked or not is_title else None)
+    return ParsedQuery(text, None, remark if is_asked or not is_title else None)
 
 
 def _cut_short(scopes: Sequence[NodeScope], *, by_meaning: bool) -> str | None:
@@ -304,22 +308,24 @@ def _cut_short(scopes: Sequence[NodeScope], *, by_meaning: bool) -> str | None:
         if isinstance(each, MatchingNodes)
     ):
         return None
-    return Message(
-        "search.cut_short",
-        "Results may be missing: the operators could not be checked against all notes"
-        " in time. Narrow the search, for example with a phrase, tag: or path:.",
-    )
+    return CUT_SHORT
 
 
 async def _scopes(
     call: ScopedCall, query: shapes.SearchQuery, parsed: ParsedQuery
 ) -> list[NodeScope]:
-    """Return the filters of a query."""
-    scopes = [NodeScope.of(query.type, query.network)]
+    """Return the filters and the operators of a query."""
+    scopes = await filter_scopes(call, query)
     if (condition := parsed.condition) is not None:
         scopes.append(
             await call.service.search(lambda reader: reader.matching(condition))
         )
+    return scopes
+
+
+async def filter_scopes(call: ScopedCall, query: shapes.SearchQuery) -> list[NodeScope]:
+    """Return the filters of a query."""
+    scopes = [NodeScope.of(query.type, query.network)]
     if query.tag is not None:
         from daemon.formats.markdown.links import normal_tags  # slow to load
 

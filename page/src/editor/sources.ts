@@ -25,3 +25,14 @@ export function diagramOf(node: SyntaxNode, doc: Text): string | null {
   const isMermaid = info !== null && /^mermaid(?:\s|$)/i.test(doc.sliceString(info.from, info.to));
   return isMermaid ? codeOf(node, doc).replaceAll("\r", "") : null;
 }
+
+/** Returns the search of a `query` block on one line; empty for other nodes. */
+export function queryOf(node: SyntaxNode, doc: Text): string {
+  const info = node.getChild("CodeInfo");
+  const isQuery = info !== null && doc.sliceString(info.from, info.to).trim() === "query";
+  return isQuery
+    ? codeOf(node, doc)
+        .replace(/[\r\n]+/g, " ")
+        .trim()
+    : "";
+}

@@ -141,20 +141,27 @@ async function findInSpace(space: SpaceId, words: string, filters: Filters | nul
   if (words === "") {
     return { words, items: [], next: null };
   }
-  const { tag = "", folder = "", days = "" } = filters ?? {};
   const query = {
     q: shortEnough(words),
     limit: filters ? PAGE : FIRST,
-    ...(tag.trim() && { tag: tag.trim() }),
-    ...(folder.trim() && { folder: folder.trim() }),
-    ...(days && { since: new Date(Date.now() - Number(days) * DAY_MS).toISOString() }),
+    ...filterQuery(filters),
     ...(cursor && { cursor }),
     ...(wait && { wait }),
   } as const;
   return { words, ...(await ask("GET /v1/search", { query: { ...query, syntax: "operators" }, space, signal })) };
 }
 
-function shortEnough(words: string): string {
+/** Returns filters as the API takes them. */
+export function filterQuery(filters: Filters | null): { tag?: string; folder?: string; since?: string } {
+  const { tag = "", folder = "", days = "" } = filters ?? {};
+  return {
+    ...(tag.trim() && { tag: tag.trim() }),
+    ...(folder.trim() && { folder: folder.trim() }),
+    ...(days && { since: new Date(Date.now() - Number(days) * DAY_MS).toISOString() }),
+  };
+}
+
+export function shortEnough(words: string): string {
   return [...words].slice(0, MOST_LETTERS).join("");
 }
 

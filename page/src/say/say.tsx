@@ -8,6 +8,7 @@ import type { NamedList, NodeDocument } from "../api/schema.ts";
 import type { SpaceId, NodeRef } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
 import { Tell } from "../posting/tell.tsx";
+import { focusTask, TaskList } from "../queries/task_list.tsx";
 import { isNarrow } from "../shell/beside.ts";
 import { isComposing } from "../shell/composing.ts";
 import { fitHeight } from "../shell/field_height.ts";
@@ -26,6 +27,7 @@ import { texts } from "../texts/texts.ts";
 import { createNote } from "../actions/arranging.ts";
 import { keepDraft, keptDraft } from "./draft.ts";
 import { FilterFields } from "./filters.tsx";
+import { useFoundTasks } from "./found_tasks.ts";
 import { HitList, hasAllWords, idOfHit, isUnwritten, placeOfHit, type VaultHit } from "./hit_list.tsx";
 import { type Filters, type Worded, useMeant, useWorded, findWorded } from "./hits.ts";
 import { SearchRemark } from "../shell/search_remark.tsx";
@@ -53,7 +55,10 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
   const circle = useAnswer("GET /v1/circles", {}).value?.items.find(({ state }) => state === "active") ?? null;
   const isAll = part === ALL;
   const words = text.trim();
-  const { shown, problem, latest, more } = useWorded(words, isAll ? filters : null);
+  const tasks = useFoundTasks(words.includes("\n") ? "" : words, isAll ? filters : null);
+  const hasTasks = tasks.isTaskSearch && tasks.found?.items.length !== 0; // or they are on their way
+  const entersTasks = hasTasks && (isAll || !abilities.hasQuickCapture);
+  const { shown, problem, latest, more } = useWorded(tasks.isTaskSearch ? "" : words, isAll ? filters : null);
   const { named } = useMeant(space, isAll ? "" : text);
   const mayKeep = !isAll;
   const name = texts.say.name;
@@ -69,7 +74,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
   const recent = useRecent();
   const recentIds = isEmpty && !isAll ? recent.map((node) => idOfHit({ node })) : [];
   const offered = isEmpty ? recentIds : choices;
-  const chosen = offered.find((id) => id === picked) ?? (isEmpty ? recentIds[0] : best);
+  const chosen = offered.find((id) => id === picked) ?? (isEmpty ? recentIds[0] : entersTasks ? undefined : best);
   const pick = (id: string | undefined) => {
     setPicked(id ?? null);
     document.getElementById(id ?? "")?.scrollIntoView({ block: "nearest" });
@@ -150,6 +155,9 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
     if (event.key === "Enter" && event.altKey && !event.ctrlKey && !event.metaKey) {
       event.preventDefault();
       void (canStay && stay());
+    } else if (entersTasks && !event.ctrlKey && !event.metaKey && (event.key === "Enter" || step === 1)) {
+      event.preventDefault();
+      focusTask(document.getElementById("say-choices"));
     } else if (event.key === "Enter") {
       event.preventDefault();
       isBeside.current = wantsBeside(event);
@@ -177,7 +185,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
     if (isAll) {
       history.replaceState(allHits, ""); // so that "back" leads to the same hits
     }
-  }, [shown]);
+  }, [shown, tasks.found]);
   useLayoutEffect(() => fitHeight(field.current), [text]);
 
   return (
@@ -208,6 +216,12 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
       <SearchRemark answer={shown} />
       <div id="say-choices">
         {recentIds.length > 0 && <RecentNotes nodes={recent} chosen={chosen} />}
+        {tasks.found && <TaskList key={words} found={tasks.found} refresh={tasks.refresh} />}
+        {tasks.found && canStay && (
+          <Button kind="text" onClick={stay}>
+            {finding.stay}
+          </Button>
+        )}
         {shown.items.length > 0 && (
           <section aria-label={texts.say.before} data-words={shown.words}>
             <h2 class="kind">{texts.say.before}</h2>
@@ -242,7 +256,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
         {mayKeep && space && <p class="soft">{readersOfNew(space)}</p>}
         {mayKeep && <Named named={named} />}
       </div>
-      {circle && !isEmpty && filters.tag + filters.folder + filters.days === "" && <FoundPosts text={words} isAll={isAll} />}
+      {circle && !isEmpty && !tasks.isTaskSearch && filters.tag + filters.folder + filters.days === "" && <FoundPosts text={words} isAll={isAll} />}
       {mayKeep && abilities.hasKeyboard && <p class="say-keys faint">{finding.keys}</p>}
       {abilities.canAdminister && <ModelOffer />}
       {told && circle && <Tell node={told} circle={circle} onClose={() => goIn(null, "thought", told.key)} />}

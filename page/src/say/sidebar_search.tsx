@@ -3,6 +3,7 @@
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { atEvents } from "../api/events.ts";
 import { erases } from "../api/use_answer.ts";
+import { TaskList } from "../queries/task_list.tsx";
 import { isComposing } from "../shell/composing.ts";
 import { shows, visits } from "../shell/panes.ts";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
@@ -10,6 +11,7 @@ import { goIn } from "../shell/route.ts";
 import { SearchRemark } from "../shell/search_remark.tsx";
 import { addStyles } from "../shell/styles.ts";
 import { texts } from "../texts/texts.ts";
+import { useFoundTasks } from "./found_tasks.ts";
 import { HitList, idOfHit, placeOfHit, type VaultHit } from "./hit_list.tsx";
 import { useWorded } from "./hits.ts";
 import { type KeptSearch, keptSearch, wantsField } from "./kept_search.ts";
@@ -29,7 +31,9 @@ function Results({ search: { words, filters } }: { search: KeptSearch }) {
   const field = useRef<HTMLInputElement>(null);
   const [round, setRound] = useState(0);
   const again = () => setRound((before) => before + 1);
-  const { shown, problem, latest, more } = useWorded(words.trim(), filters, round);
+  const tasks = useFoundTasks(words.trim(), filters);
+  const forNotes = tasks.isTaskSearch ? "" : words.trim();
+  const { shown, problem, latest, more } = useWorded(forNotes, filters, round);
   // Other changes leave the list alone, so that a hit stays while it is being edited.
   useEffect(
     () => atEvents((event) => (erases(event) || event.type === "node.deleted") && again()),
@@ -99,6 +103,7 @@ function Results({ search: { words, filters } }: { search: KeptSearch }) {
       <div class="kept-search-hits" data-words={shown.words}>
         <ErrorLine problem={problem} onRetry={again} />
         <SearchRemark answer={shown} />
+        {tasks.found && <TaskList key={words} found={tasks.found} refresh={tasks.refresh} />}
         <HitList hits={shown.items} words={shown.words} chosen={open && idOf(open)} idOf={idOf} />
         {shown.words !== "" && shown.items.length === 0 && <p class="faint">{finding.none}</p>}
         {shown.next && <Button onClick={more}>{finding.more}</Button>}
@@ -108,7 +113,7 @@ function Results({ search: { words, filters } }: { search: KeptSearch }) {
 }
 
 function moveFocus(within: HTMLElement, step: number): void {
-  const stops = [...within.querySelectorAll<HTMLElement>("input, a")];
+  const stops = [...within.querySelectorAll<HTMLElement>("input:enabled, a")];
   stops[stops.indexOf(document.activeElement as HTMLElement) + step]?.focus();
 }
 

@@ -446,6 +446,13 @@ EXAMPLES: Final = {
     "DELETE /v1/edges/{id}": Example("EDGE"),
     "POST /v1/batch": Example(content=b""),
     "GET /v1/search": Example(query={"q": "a"}),
+    "GET /v1/tasks": Example(),
+    "POST /v1/nodes/{key}/tasks": Example(
+        "a",
+        document={"id": "a", "done": True},
+        refusal=409,
+        broken={"id": (1, None), "done": (1, None, "yes")},
+    ),
     "GET /v1/export": Example(),
     "POST /v1/import": Example(content=b""),
     "POST /v1/import/paths": Example(document={"paths": ["a.md"]}),

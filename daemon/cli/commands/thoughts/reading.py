@@ -8,6 +8,7 @@ from typing import Final, Literal
 import click
 
 from daemon.cli.commands.completion import NODE_KEY, several_keys
+from daemon.cli.commands.thoughts.task_list import find_tasks, print_tasks
 from daemon.cli.numbering import number_nodes, print_more_nodes, print_nodes
 from daemon.cli.numbers import Number, WholeNumber
 from daemon.cli.output import (
@@ -42,6 +43,7 @@ from daemon.client import Client, Document, ProblemError, Query, node_path
 from daemon.programs.kept_votes import votes_note
 
 _PAGE: Final = 1000
+_NOTES: Final = 20
 _POSTS: Final = 5
 _EDGES_SHOWN: Final = 20
 _MODEL_SECONDS: Final = 30
@@ -234,9 +236,7 @@ def _print_pages(pages: Iterator[Document]) -> None:
 @click.option(
     "--limit",
     type=WholeNumber(1, _PAGE),
-    default=20,
-    show_default=True,
-    help="Maximum number of results.",
+    help="Maximum number of results.  [default: 20 notes, or all tasks]",
 )
 @click.option("--type", "node_type", help="Only notes of this type.")
 @click.option("--network", help="Only notes of this network.")
@@ -266,31 +266,51 @@ def _print_pages(pages: Iterator[Document]) -> None:
 @click.option(
     "--keys", "only_keys", is_flag=True, help="Print only keys, one per line."
 )
+@click.option(
+    "--tasks",
+    "wants_tasks",
+    is_flag=True,
+    help="List tasks, also with --json and --keys. Implies --syntax operators.",
+)
 @pass_session
 def search(
     session: Session,
     /,
     *,
     query: tuple[str, ...],
-    limit: int,
+    limit: int | None,
     node_type: str | None,
     network: str | None,
     mode: str | None,
     wait: bool,
     only_keys: bool,
+    wants_tasks: bool = False,
     **filters: str | None,
 ) -> None:
-    """List the notes that best match QUERY."""
+    """List the notes that best match QUERY.
+
+    With --syntax operators, a search with task:, task-todo: or task-done: lists every
+    matching task, by date. --keys and --json still list notes, unless you add --tasks.
+    """
     asked: dict[str, str | int | None] = {
         "q": " ".join(query),
-        "limit": limit,
         "type": node_type,
         "network": network,
-        "mode": mode,
-        "wait": _MODEL_SECONDS if wait else None,
         **filters,
     }
-    client = session.client()
+    client, syntax = session.client(), asked.pop("syntax", None)
+    # Scripts rely on the notes that --json and --keys print.
+    if wants_tasks or (syntax == "operators" and not (session.as_json or only_keys)):
+        tasks = find_tasks(client, asked, limit)
+        if tasks["is_task_search"]:
+            print_tasks(client, tasks, as_json=session.as_json, only_keys=only_keys)
+            return
+        if wants_tasks:
+            message = "With --tasks, QUERY needs task:, task-todo: or task-done:."
+            raise click.UsageError(safe_line(tasks["remark"] or message))
+    limit = limit or _NOTES
+    waiting = _MODEL_SECONDS if wait else None
+    asked |= {"limit": limit, "mode": mode, "syntax": syntax, "wait": waiting}
     answer = client.get("/v1/search", asked)
     if session.as_json:
         print_json(answer)

@@ -7,12 +7,13 @@ import { type EditorState, type Range, StateField } from "@codemirror/state";
 import { type Command, Decoration, type DecorationSet, EditorView, type WidgetType, keymap } from "@codemirror/view";
 import type { SyntaxNode } from "@lezer/common";
 import type { Span } from "../places.ts";
-import { diagramOf, sourceOf } from "../sources.ts";
+import { diagramOf, queryOf, sourceOf } from "../sources.ts";
 import { Diagram, HtmlBlock } from "./block_widgets.ts";
 import { calloutOf } from "./callouts.ts";
 import { editedPositions } from "./edited_table.ts";
 import { isFolded } from "./folding.ts";
 import { widgetOf } from "./inline.ts";
+import { QueryBlock } from "./query_block.ts";
 import { found, isActive, isWritten, note } from "./state.ts";
 import { MOST_ROWS, Table, cellsOf, frameAround, hasTableMenu, tableNodeAt } from "./table.ts";
 import { Formula } from "./widgets.ts";
@@ -100,7 +101,8 @@ function widgetFor(node: SyntaxNode, { doc }: EditorState): WidgetType | null {
     }
     case "FencedCode": {
       const source = diagramOf(node, doc);
-      return source ? new Diagram(source) : null;
+      const query = queryOf(node, doc);
+      return source ? new Diagram(source) : query ? new QueryBlock(query) : null;
     }
     case "HTMLBlock":
       return new HtmlBlock(sourceOf(node, doc));

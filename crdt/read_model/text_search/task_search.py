@@ -1,0 +1,147 @@
+"""Finds every task that a query asks for, in the order of their dates.
+
+A task is found if its note matches the query, and the task itself one of the query's
+task operators.
+"""
+
+import re
+from collections.abc import Iterator, Sequence
+from typing import Any, Final
+
+import apsw
+import msgspec
+
+from crdt.graph.origin import origin_of
+from crdt.graph.records import Node
+from crdt.graph.scope import NodeScope
+from crdt.read_model.node_lists import scope_conditions
+from crdt.read_model.rows import read_node
+from crdt.read_model.text_search.conditions import (
+    And,
+    Or,
+    QueryCondition,
+    SearchCondition,
+    Text,
+    Within,
+    exact_where_excluded,
+)
+from crdt.read_model.text_search.filters import Filter
+from crdt.read_model.text_search.operators import CASE_OPERATORS
+from crdt.read_model.text_search.tasks import Task, due_date, read_tasks
+from crdt.read_model.text_search.written_texts import SearchedTexts, WrittenTexts
+from crdt.store.bodies import load_text
+
+_BOXES: Final = {
+    "task-todo": re.compile(r"\[ \](?!\S)"),
+    "task-done": re.compile(r"\[[^\] ]\](?!\S)"),
+}
+
+
+class FoundTask(msgspec.Struct, frozen=True):
+    """A task with its note and its date."""
+
+    node: Node
+    task: Task
+    due: str | None
+
+
+class FoundTasks(msgspec.Struct, frozen=True):
+    """Tasks by date, the undated last; then by note and line."""
+
+    items: list[FoundTask]
+    is_complete: bool
+    """Whether all notes were read in time."""
+
+
+def task_operators(condition: SearchCondition | None) -> list[Within]:
+    """Return a query's task operators; none if it can match a note without a task."""
+    match condition:
+        case Within(name) if name.startswith("task"):
+            return [condition]
+        case Within(name, part) if name in CASE_OPERATORS:
+            return task_operators(part)
+        case And(parts) | Or(parts):
+            found = [*map(task_operators, parts)]
+            is_needed = isinstance(condition, And) or all(found)
+            return [e for each in found for e in each] if is_needed else []
+        case _:
+            return []
+
+
+class TaskSearch:
+    """Searches through the connection of one reader."""
+
+    def __init__(self, connection: apsw.Connection) -> None:
+        self._connection = connection
+        # No index has checkboxes, so this spares reading all notes for each list.
+        self._boxes: dict[int, tuple[bytes, tuple[str, ...]]] = {}
+        """For each note that was read: its text's hash, and its kinds of checkbox."""
+
+    def find(
+        self, query: QueryCondition, notes: Filter, scopes: Sequence[NodeScope]
+    ) -> FoundTasks:
+        """Return the tasks that match a query, within scopes."""
+        found: list[FoundTask] = []
+        is_complete = True
+        try:
+            for each in self._matches(query, notes, scopes):
+                found.append(each)  # noqa: PERF402 - a timeout keeps those so far
+        except TimeoutError:
+            is_complete = False
+        return FoundTasks(sorted(found, key=_order), is_complete)
+
+    def _matches(
+        self, query: QueryCondition, notes: Filter, scopes: Sequence[NodeScope]
+    ) -> Iterator[FoundTask]:
+        words = (Text(each, is_exact=False) for each in query.words.split())
+        condition = exact_where_excluded(And((*query.parts, *words)))
+        tests = [
+            (each.operator, notes.predicates.of_texts(each.part))
+            for each in task_operators(condition)
+        ]
+        operators = tuple(name for name, _ in tests)
+        is_only_task = condition == And((*task_operators(condition)[:1],))
+        may_match, matches = notes.tests(condition)
+        for number, text_hash in self._bodies(scopes):
+            if not may_match(number):
+                continue
+            known_hash, kinds = self._boxes.get(number, (b"", ()))
+            if known_hash == text_hash and not _has_any(kinds, operators):
+                continue
+            notes.limit.check()
+            text = load_text(self._connection, number)
+            kinds = tuple(kind for kind, box in _BOXES.items() if box.search(text))
+            if text_hash:
+                self._boxes[number] = text_hash, kinds
+            tasks = [
+                task
+                for task in (read_tasks(text) if _has_any(kinds, operators) else ())
+                for kind in ("task-done" if task.is_done else "task-todo",)
+                if any(
+                    kind.startswith(name) and test(SearchedTexts(task.text))
+                    for name, test in tests
+                )
+            ]
+            node = read_node(self._connection, number) if tasks else None
+            if node and (
+                is_only_task or matches(WrittenTexts(self._connection, number, node))
+            ):
+                yield from (FoundTask(node, e, due_date(e.text)) for e in tasks)
+
+    def _bodies(self, scopes: Sequence[NodeScope]) -> list[Any]:
+        conditions, values = scope_conditions(scopes)
+        return self._connection.execute(
+            "SELECT node.id, (SELECT text_hash FROM body WHERE body.node = node.id)"
+            f" FROM node WHERE {' AND '.join(['state = 1', 'has_body', *conditions])}",
+            values,
+        ).fetchall()
+
+
+def _has_any(kinds: tuple[str, ...], operators: tuple[str, ...]) -> bool:
+    return any(kind.startswith(operators) for kind in kinds)
+
+
+def _order(found: FoundTask) -> tuple[bool, str, str, str, int]:
+    node, origin = found.node, origin_of(found.node)
+    name = (origin.item if origin else node.label).lower()
+    return found.due is None, found.due or "", name, node.key, found.task.line
