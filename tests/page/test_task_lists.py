@@ -78,6 +78,18 @@ def test_tasks_are_ticked_by_keyboard(browser: Browser, notes: Api) -> None:
         keep_picture(page, "tasks-sidebar")
 
 
+def test_a_reader_cannot_tick(ada: Daemon) -> None:
+    """The daemon refuses it, too."""
+    lab = in_space(ada, ada.api.get("/v1/spaces")["items"][1]["id"])
+    (task,) = lab.get("/v1/tasks")["items"]
+    tick = {"id": task["id"], "done": True}
+
+    answer = lab.request("POST", node_path(task["node"]["key"], "/tasks"), tick)
+
+    assert answer.status == 403
+    assert lab.get("/v1/tasks")["items"] == [task]
+
+
 def test_a_query_block_keeps_up(browser: Browser, notes: Api) -> None:
     """At a phone's width. Ticking leaves the note with the block alone."""
     with signed_in(browser, notes, NARROW) as page:
@@ -86,7 +98,9 @@ def test_a_query_block_keeps_up(browser: Browser, notes: Api) -> None:
         expect(tasks.locator("li")).to_contain_text(ORDER)
         expect(hits.locator("li")).to_contain_text(["Plan"])
         expect(hits).to_contain_text("1 result")
-        tasks.get_by_role("checkbox", name="call the roofer").check()
+        page.get_by_text("Ours:").click()
+        for key in ("Escape", "Tab", "Space"):
+            page.keyboard.press(key)
         wait_until(lambda: body_of(notes, "roof").startswith("- [x]"))
         keep_picture(page, "tasks-block-narrow")
         assert barriers(page) == []

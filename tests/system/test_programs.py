@@ -33,7 +33,6 @@ EXAMPLES: Final[dict[str, tuple[str, Any]]] = {
     "PATCH /v1/nodes/{key}": ("", {"label": "water"}),
     "POST /v1/mind-maps/{key}/edits": ("", {"edits": []}),
     "POST /v1/nodes/{key}/edits": ("", {"edits": [{"op": "append", "text": "a"}]}),
-    "POST /v1/nodes/{key}/tasks": ("", {"id": "a", "done": True}),
     "POST /v1/nodes/{key}/pulse": ("", {}),
     "POST /v1/nodes/{key}/files": ("?name=roof.png", None),
 }
@@ -41,8 +40,13 @@ EXAMPLES: Final[dict[str, tuple[str, Any]]] = {
 PLAN: Final = b"a plan"
 SECRET: Final = b"a picture in a diary"
 NEEDS_MODEL: Final = "/v1/nodes/{key}/resonant"
-NEED_NOTES: Final = ("/v1/tree/notes", "/v1/daily-notes", "/v1/nodes/{key}/markdown")
-"""`test_program_notes.py` and `test_given_texts.py` have these."""
+NEED_NOTES: Final = (
+    "/v1/tree/notes",
+    "/v1/daily-notes",
+    "/v1/nodes/{key}/markdown",
+    "/v1/nodes/{key}/tasks",
+)
+"""`test_program_notes.py`, `test_given_texts.py` and `test_tasks.py` have these."""
 
 
 @pytest.fixture(autouse=True)

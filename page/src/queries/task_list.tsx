@@ -1,6 +1,6 @@
 // The tasks that a search found, to be ticked in place.
 
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { ask } from "../api/client.ts";
 import { atEvents } from "../api/events.ts";
 import { located } from "../api/space.ts";
@@ -18,6 +18,7 @@ import { byDate, type FoundTasks, referenceOfTask, type VaultTask } from "./task
 
 addStyles(styles);
 
+const FIRST_ROWS = 40;
 const ROW = ".found-task";
 
 /** A task that was ticked here. It stays in the list, so that the focus does and a slip can be undone. */
@@ -30,6 +31,8 @@ interface Ticked {
 /** Give it a new `key` for each query. */
 export function TaskList({ found, refresh }: { found: FoundTasks; refresh: () => void }) {
   const [ticked, setTicked] = useState<ReadonlyMap<string, Ticked>>(new Map());
+  const [isWhole, setWhole] = useState(false);
+  useEffect(() => setWhole(true), []); // the first rows are painted before the others are made
   const latest = useRef(found);
   latest.current = found;
   const sending = useRef(Promise.resolve());
@@ -72,7 +75,7 @@ export function TaskList({ found, refresh }: { found: FoundTasks; refresh: () =>
         {texts.finding.taskCount(tasks.length)}
       </p>
       <ul onKeyDown={onArrow}>
-        {tasks.map((task) => (
+        {tasks.slice(0, isWhole ? undefined : FIRST_ROWS).map((task) => (
           <Row key={referenceOfTask(task)} task={task} onTick={tick} />
         ))}
       </ul>
@@ -87,12 +90,13 @@ interface RowProps {
 
 function Row({ task, onTick }: RowProps) {
   const { node, text, done, location } = task;
-  return (
+  const isEditable = canEdit(node.space);
+  const draw = () => (
     <li class={done ? "found-task is-done" : "found-task"}>
       <input
         type="checkbox"
         checked={done}
-        disabled={!canEdit(node.space)}
+        disabled={!isEditable}
         aria-label={text || texts.finding.emptyTask}
         onChange={({ currentTarget }) => onTick(task, currentTarget.checked)}
       />
@@ -105,6 +109,7 @@ function Row({ task, onTick }: RowProps) {
       </a>
     </li>
   );
+  return useMemo(draw, [task, isEditable]); // a tick draws one row, not hundreds
 }
 
 /** Focuses the first task within an element: its checkbox, or its link for a reader. */

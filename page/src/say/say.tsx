@@ -257,7 +257,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
         {mayKeep && <Named named={named} />}
       </div>
       {circle && !isEmpty && !tasks.isTaskSearch && filters.tag + filters.folder + filters.days === "" && <FoundPosts text={words} isAll={isAll} />}
-      {mayKeep && abilities.hasKeyboard && <p class="say-keys faint">{finding.keys}</p>}
+      {mayKeep && abilities.hasKeyboard && <p class="say-keys faint">{entersTasks ? finding.taskKeys : finding.keys}</p>}
       {abilities.canAdminister && <ModelOffer />}
       {told && circle && <Tell node={told} circle={circle} onClose={() => goIn(null, "thought", told.key)} />}
     </section>

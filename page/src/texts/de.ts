@@ -542,6 +542,7 @@ export const de: Texts = {
     safeOn: (count) => `Alles ist auf ${inWords(count)} Geräten synchronisiert.`,
     hereAndRelay: "Alles ist auf diesem Gerät und dem Relay.",
     onlyHere: "Alles ist nur auf diesem Gerät.",
+    privateOnlyHere: "Deine privaten Notizen sind nur auf diesem Gerät.",
     onlyHereMore: "Füge ein weiteres Gerät hinzu oder erstelle eine Sicherung.",
     newestOnlyHere: "Deine letzten Änderungen sind nur auf diesem Gerät.",
     wasRemoved: "Dieses Gerät wurde entfernt.",
@@ -1610,6 +1611,7 @@ export const de: Texts = {
     more: "Mehr Ergebnisse anzeigen",
     none: "Keine Ergebnisse gefunden.",
     tasks: "Aufgaben",
+    taskKeys: "↑ ↓ wählen · Leertaste hakt ab · Tab und Enter öffnen die Notiz",
     emptyTask: "Aufgabe ohne Text",
     taskCount: (count) => (count === 0 ? "Keine Aufgaben gefunden." : count === 1 ? "1 Aufgabe" : `${count} Aufgaben`),
     hitCount: (count) => (count === 0 ? "Keine Ergebnisse gefunden." : count === 1 ? "1 Ergebnis" : `${count} Ergebnisse`),
@@ -1829,6 +1831,7 @@ export const de: Texts = {
       send: (name) => `Schick sie ${name} in einer privaten Nachricht. Drüben wählt man „Einladung einfügen“, beim ersten Start oder unter Einstellungen → Teilen. Sie gilt einmal.`,
       how: (minutes) =>
         `Im selben Netz genügt auch dieser Code. Er gilt noch ${many(minutes, "eine Minute", "Minuten")}, solange dies offen ist.`,
+      transferFolder: (name, folder) => `Dieser Bereich wird auch über den Transferordner „${folder}“ synchronisiert. Gib ${name} Zugriff darauf. Die Einladung bittet darum, ihn hinzuzufügen.`,
       isInvited: (name, until) => `${name} ist bis ${until} eingeladen.`,
       revoke: "Widerrufen",
       address: "Findet der andere Computer diesen nicht, braucht er auch die Adresse:",
@@ -2148,6 +2151,8 @@ export const de: Texts = {
   },
   internet: {
     name: "Über das Internet verbinden",
+    transferFolder: (folder) =>
+      `Die Mitglieder synchronisieren auch über den Transferordner „${folder}“. Bitte um Zugriff darauf. Füge ihn nach dem Beitritt in den Einstellungen des Bereichs unter „Transferordner“ hinzu.`,
     title: "Internet",
     about: "Deine Geräte und die Mitglieder deiner Bereiche und Kreise finden sich in jedem Netz und verbinden sich direkt. Beide müssen gleichzeitig an sein, wenn nicht ein drittes Gerät, ein Transferordner in deiner Cloud oder ein Relay dazwischen ist.",
     servers: (ntfy, stun) =>

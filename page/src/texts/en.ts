@@ -541,6 +541,7 @@ export const en = {
     safeOn: (count: number) => `Everything is synced to ${inWords(count)} devices.`,
     hereAndRelay: "Everything is on this device and the relay.",
     onlyHere: "Everything is only on this device.",
+    privateOnlyHere: "Your private notes are only on this device.",
     onlyHereMore: "Add another device, or make a backup.",
     newestOnlyHere: "Your latest changes are only on this device.",
     wasRemoved: "This device was removed.",
@@ -1596,6 +1597,7 @@ export const en = {
     more: "Show more results",
     none: "No results found.",
     tasks: "Tasks",
+    taskKeys: "↑ ↓ select · Space ticks · Tab and Enter open the note",
     emptyTask: "Task without text",
     taskCount: (count: number) => (count === 0 ? "No tasks found." : count === 1 ? "1 task" : `${count} tasks`),
     hitCount: (count: number) => (count === 0 ? "No results found." : count === 1 ? "1 result" : `${count} results`),
@@ -1815,6 +1817,7 @@ export const en = {
       send: (name: string) => `Send this to ${name} in a private message. They choose “Paste an invitation”, on the welcome screen or in Settings → Sharing. It works once.`,
       how: (minutes: number) =>
         `In the same network, they can type this code instead. It works for ${many(minutes, "one more minute", "more minutes")}, while this is open.`,
+      transferFolder: (name: string, folder: string) => `This space also syncs through the transfer folder “${folder}”. Give ${name} access to it. The invitation tells them to add it.`,
       isInvited: (name: string, until: string) => `${name} is invited until ${until}.`,
       revoke: "Revoke",
       address: "If that computer does not find this one, it also needs the address:",
@@ -2134,6 +2137,8 @@ export const en = {
   },
   internet: {
     name: "Connect over the internet",
+    transferFolder: (folder: string) =>
+      `The members also sync through the transfer folder “${folder}”. Ask for access to it. After joining, add it in the settings of the space, under “Transfer folders”.`,
     title: "Internet",
     about: "Your devices, and the members of your spaces and circles, find each other in any network and connect directly. Both must be on at the same time, unless a third device, a transfer folder in your cloud or a relay is between them.",
     servers: (ntfy: string, stun: string) =>
