@@ -188,3 +188,14 @@ def test_an_invited_admin_carries_on_without_the_founder(circle):
     wait_until(lambda: ben.json("circle", "show", "Choir")["is_only_admin"])
     left = ben.json("circle", "remove", "cleo", "--circle", "Choir", "--yes")
     assert left["counts"]["members"] == 1
+
+
+def test_a_vote_takes_the_id_that_reading_shows(circle):
+    """That is the post's key, which differs from the id of its present text."""
+    key = posted(circle, "Salt raises the boiling point", "By a little.")
+    line = CommandLine(circle.members[CLEO].home)
+
+    answer = line.json("vote", key[:8], "affirm", "--circle", circle.id)
+
+    assert answer["id"] == circle.get(CLEO, f"posts/{key}")["id"] != key
+    assert answer["vote"] == "affirm"

@@ -163,6 +163,7 @@ def test_the_command_and_the_assistant_pass_a_remark_on(daemon: Daemon) -> None:
     notice, hits = tools.search("tag:/mus/ ducks", syntax="operators").split("\n")[:2]
 
     assert (applied.stdout, applied.stderr) == ("Jobs/open\n", "")
-    assert "'syntax'" in line.run("search", "--keys", "task-todo:phone").stderr
+    assert "--syntax operators" in line.run("search", "task-todo:phone").stderr
+    assert "option 'syntax'" in tools.search("task-todo:phone")
     assert "/mus/ is not supported inside tag:" in notice
     assert "Jobs/done" in [each["key"] for each in json.loads(hits)]

@@ -9,6 +9,7 @@ from aiohttp import web
 from consensus.opinions.analysis import METHOD
 from consensus.opinions.report import CircleReport
 from consensus.opinions.stances import Stance, StanceCount
+from consensus.records.reply import post_key
 from consensus.records.vote import VOTES_OF_AN_AUTHOR
 from crdt.errors import InvalidError, NotFoundError
 from daemon.api.circles.circles import circle_of
@@ -44,7 +45,7 @@ class StanceContent(Request, frozen=True):
     """The person's vote on a contribution; null takes it back."""
 
     contribution: IdDigits
-    """The post's id or a prefix of it. A topic's key selects its label post."""
+    """The post's id or key, or a prefix. A topic's key selects its label post."""
     vote: Stance | None
 
 
@@ -190,11 +191,19 @@ async def records_document(circle: Circle) -> RecordsDocument:
 async def named_text(
     call: Call, circle: Circle, ids: Collection[bytes], digits: str
 ) -> bytes:
-    """Return the post id in `ids` with the hex prefix `digits`, or else the label id of
-    the topic whose key has it. Raises `NotFoundError`, or `InvalidError` if ambiguous.
+    """Return the id in `ids` of the post whose id or key has the hex prefix `digits`,
+    or else the label id of the topic whose key has it. Raises `NotFoundError`, or
+    `InvalidError` if ambiguous.
     """
     text = digits.lower()
     found = [id_ for id_ in ids if id_.hex().startswith(text)]
+    if not found:
+        found = [
+            each.name.id
+            for each in circle.records.arrivals.latest_first()
+            if each.name.id in ids
+            and post_key(each.author, each.slot).hex().startswith(text)
+        ]
     if not found:
         nodes = (await call.service.bridge.refresh(circle)).result.nodes
         labels = (each.label_id for each in nodes if each.key.hex().startswith(text))

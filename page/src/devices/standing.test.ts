@@ -36,6 +36,11 @@ const here = device("laptop", { is_this: true });
 const phone = device("Phone");
 const studio = device("Studio PC", { safe: false, pending_out: 14, online: false });
 
+test("the headline speaks of private notes if other members have the shared ones", () => {
+  assert.equal(newsOf([here], en, [], true).main, "Your private notes are only on this device.");
+  assert.equal(newsOf([here, phone], en, [], true).main, "Everything is synced to two devices.");
+});
+
 test("the headline says where everything is safe, and who lacks what", () => {
   const news = (...others: DeviceDocument[]) => {
     const { main, more } = newsOf([here, ...others], en);

@@ -17,15 +17,20 @@ export interface Standing {
   isTrouble: boolean;
 }
 
-/** Returns the status of all devices and relays as a headline. `unsynced` names the shared spaces that are behind. */
-export function newsOf(devices: readonly DeviceDocument[], { devices: texts }: Texts, unsynced: readonly string[] = []): News {
+/**
+ * Returns the status of all devices and relays as a headline.
+ *
+ * `unsynced` names the shared spaces that are behind. With `isSharing`, other people have some of the notes.
+ */
+export function newsOf(devices: readonly DeviceDocument[], { devices: texts }: Texts, unsynced: readonly string[] = [], isSharing = false): News {
   const here = devices.find((each) => each.is_this);
   const others = devices.filter((each) => !each.is_this && !each.is_removed);
   if (here?.is_removed) {
     return { main: texts.wasRemoved, more: texts.wasRemovedMore };
   }
+  const onlyHere = isSharing ? texts.privateOnlyHere : texts.onlyHere;
   if (others.length === 0) {
-    return { main: texts.onlyHere, more: texts.onlyHereMore };
+    return { main: onlyHere, more: texts.onlyHereMore };
   }
   const ofFiles = fileNews(here, others, texts);
   if (ofFiles !== null) {
@@ -37,7 +42,7 @@ export function newsOf(devices: readonly DeviceDocument[], { devices: texts }: T
   if (unsynced.length > 0 && behind.length < others.length) {
     return { main: count === 1 ? texts.privateAtRelay : texts.privateOn(count), more: texts.notSynced(unsynced.join(", ")) };
   }
-  const alone = behind.every(isNew) ? texts.onlyHere : texts.newestOnlyHere;
+  const alone = behind.every(isNew) ? onlyHere : texts.newestOnlyHere;
   const unsafe = behind.length < others.length ? texts.hereAndRelay : alone;
   const main = count === 1 ? unsafe : texts.safeOn(count);
   const [first] = behind;

@@ -284,8 +284,8 @@ def _print_tree(answer: Document) -> None:
 def vote(session: Session, *, key: str, choice: str, circle: str | None) -> None:
     """Vote on KEY: agree (affirm), disagree (dissent), pass, or withdraw your vote.
 
-    KEY is the key of a topic, or an id from 'fractality circle contributions'. All
-    members of the circle can see your vote.
+    KEY is the key of a topic, or an id from 'fractality circle read' or 'fractality
+    circle contributions'. All members of the circle can see your vote.
     """
     client = session.client()
     chosen = chosen_circle(client, circle)

@@ -8,6 +8,7 @@ from typing import Final
 import click
 
 from crdt.errors import ConflictError, InvalidError, NotFoundError
+from crdt.unicode_forms import normalized
 from daemon.cli.asking import confirm
 from daemon.cli.circles import (
     CIRCLE_OPTION,
@@ -21,7 +22,7 @@ from daemon.cli.exits import Exit
 from daemon.cli.output import Column, hint, print_json, print_table
 from daemon.cli.session import Session, pass_session
 from daemon.cli.text import many, safe_block, safe_line
-from daemon.client import Document
+from daemon.client import Client, Document
 
 _REASONS: Final = {
     "too_long": "cannot be posted: longer than 280 bytes",
@@ -138,6 +139,7 @@ def post_notes(
         "whole": whole,
         "with_new": new,
     }
+    _refuse_shared(client, folders)
     preview = _ticked(ask, notes | options, tick, untick)
     choice["names"] = _listed_names(preview, hide_name)
     rows = [each for each in preview["items"] if each["ticked"]]
@@ -178,6 +180,22 @@ def post_notes(
             f"Added {many(answer['added'], 'post')} and updated {answer['updated']};"
             f" {answer['unchanged']} already there."
         )
+
+
+def _refuse_shared(client: Client, folders: Sequence[str]) -> None:
+    """Refuse shared folders: several members posting one note would look like
+    agreement.
+    """
+    for shared in client.get("/v1/spaces")["folders"] if folders else ():
+        for folder in folders:
+            if f"{normalized('NFC', folder).strip('/')}/".startswith(
+                f"{shared['path']}/"
+            ):
+                message = (
+                    f"The folder {safe_line(shared['path'])} is shared, and only your"
+                    " private notes can be posted. Nothing was posted."
+                )
+                raise ConflictError(message)
 
 
 def _ticked(

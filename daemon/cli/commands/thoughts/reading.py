@@ -325,7 +325,13 @@ def search(
     hint_at_limit(answer, limit)
     if cause := answer.get("cause"):
         hint(f"Only full-text search was used. {safe_line(cause)}")
-    if remark := answer.get("remark"):
+    coded = answer.get("messages", {}).get("remark", {})
+    if coded.get("code") == "search.operators_are_off":  # it names the API's option
+        hint(
+            "The query was searched as plain words. To apply its operators, add"
+            " --syntax operators."
+        )
+    elif remark := answer.get("remark"):
         hint(safe_line(remark))
     is_narrowed = node_type or network or any(filters.values())
     if not (only_keys or is_narrowed or session.shared_id):
