@@ -49,6 +49,8 @@ class InvitationDocument(Confidential, frozen=True):
     inviter: str = ""
     member: str = ""
     role: str = ""
+    transfer_folder: str = ""
+    """The name of the one that the space's members use, which the joiner should add."""
 
 
 @route("POST /v1/invitations/read", "Read an invitation", {200: InvitationDocument})
@@ -74,6 +76,7 @@ async def read_invitation(call: Call, body: PastedText) -> web.Response:
             inviter=invitation.inviter,
             member=invitation.member,
             role=invitation.role,
+            transfer_folder=invitation.transfer_folder,
         )
         places = (*invitation.addresses, *(f"{each}#" for each in invitation.relays))
     else:

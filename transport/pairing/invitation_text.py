@@ -59,6 +59,8 @@ class PastedInvitation(Confidential, frozen=True, array_like=True, kw_only=True)
     """Empty for an own device."""
     member: _Text = ""
     inviter: _Text = ""
+    transfer_folder: _Text = ""
+    """The name of the one that the space's members use; never a path."""
 
     @property
     def link(self) -> PairingLink:

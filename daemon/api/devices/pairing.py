@@ -3,6 +3,7 @@
 import asyncio
 from collections.abc import Callable
 from http import HTTPStatus
+from pathlib import PurePath
 from typing import TYPE_CHECKING, Annotated, Final, cast
 
 import msgspec
@@ -37,6 +38,7 @@ if TYPE_CHECKING:
     from transport.pairing.messages import OfferedRole
 
 MAX_WAIT_SECONDS: Final = 30
+_FOLDER_CHARACTERS: Final = 60
 _PASTED_ADDRESSES: Final = 4
 
 
@@ -63,6 +65,8 @@ class Opened(Confidential, frozen=True):
     invitation_expires_at: str = ""
     anywhere: bool = False
     """Whether `invitation` works from other networks."""
+    transfer_folder: str = ""
+    """For a shared space: the name of the transfer folder that `invitation` names."""
 
 
 class PairingStanding(WithMessages, frozen=True):
@@ -151,6 +155,7 @@ async def open_invitation(
         invitation=format_invitation(pasted),
         invitation_expires_at=format_time(pasted.expires_ms),
         anywhere=bool(pasted.relays) or works_from_anywhere(pasted.addresses),
+        transfer_folder=pasted.transfer_folder,
         code=opened.code,
         qr=svg(opened.link),
         link=opened.link,
@@ -178,11 +183,27 @@ def _pasted(
         role=cast("OfferedRole", offer.role.value) if offer else "",
         member=offer.member if offer else "",
         inviter=member_of(identity.device_name) if offer else "",
+        transfer_folder=_members_folder(service) if offer else "",
     )
     if isinstance(given, IssuedInvitation):
         return msgspec.structs.replace(pasted, expires_ms=given.expires_ms)
     relays = (given.relay,) if given.relay else ()
     return msgspec.structs.replace(pasted, code=given.code, relays=relays)
+
+
+def _members_folder(service: Service) -> str:
+    """Return the name of a shared space's transfer folder, if it has one.
+
+    One for all spaces may be the person's own USB stick, so it counts only once another
+    member uses it.
+    """
+    me = member_of(service.identity.device_name)
+    names = (
+        PurePath(each.path).name
+        for each in service.peering.folders.reports()
+        if not each.all_spaces or any(member_of(name) != me for name in each.devices)
+    )
+    return next(filter(None, names), "")[:_FOLDER_CHARACTERS]
 
 
 @route("GET /v1/pairing", "Get the status of the invitation", {200: PairingStanding})

@@ -50,7 +50,12 @@ _ROLES: Final = {
     "writer": "a writer, who can read and write",
     "reader": "a reader, who cannot write",
 }
-_OF_LASTING: Final = ("invitation", "invitation_expires_at", "anywhere")
+_OF_LASTING: Final = (
+    "invitation",
+    "invitation_expires_at",
+    "anywhere",
+    "transfer_folder",
+)
 _SYNC_SECONDS: Final = 120
 _relay_option = click.option(
     "--relay/--no-relay",
@@ -284,6 +289,11 @@ def invite(
     asked = _given(member=member, role=role) | ({"days": days} if days else {})
     opened = client.call("POST", path, asked)
     inside = msgspec.structs.replace(client, space=chosen["id"])
+    if transfer := safe_line(opened["transfer_folder"]):
+        hint(
+            f"This space also syncs through the transfer folder '{transfer}'. Give"
+            f" {safe_line(member)} access to it, and ask them to add it."
+        )
     if days is None:
         await_joiner(session, inside, opened, "space join")
         return
@@ -347,6 +357,7 @@ def join(
     offer: Document = {}
     if INVITATION_MARK in code:
         offer = read_invitation(client, code, may_use_internet=may_use_internet)
+    transfer = safe_line(offer.get("transfer_folder", ""))
     can_wait = offer.get("can_wait") and endpoint is None
     if not can_wait:
         offer = client.call("POST", _JOINING, _given(code=code, endpoint=endpoint))
@@ -357,6 +368,12 @@ def join(
         )
     else:
         joined = client.call("POST", f"{_JOINING}/accept", _given(device=device))
+    if transfer:
+        hint(
+            f"The members also sync through the transfer folder '{transfer}'. Ask for"
+            " access to it, and add it once you have joined:"
+            " fractality relay add FOLDER --space SPACE"
+        )
     if not joined:
         hint("The inviting device is off. This device joins as soon as both are on.")
         if folder is not None:

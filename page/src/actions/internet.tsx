@@ -106,6 +106,7 @@ export function PastedFacts({ pasted }: { pasted: ReturnType<typeof usePasted> }
         <strong>{words.kinds[value.kind](value.name)}</strong>
       </p>
       {value.expires_at && <p class="soft">{reach(value.anywhere, value.expires_at)}</p>}
+      {value.transfer_folder && <p>{words.transferFolder(value.transfer_folder)}</p>}
       {value.needed_servers.length > 0 && <InternetSwitch invitedAt={value.needed_servers} />}
     </div>
   );

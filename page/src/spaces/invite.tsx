@@ -103,6 +103,9 @@ export function InvitationCode({ space, invitation, onInvited, onClose }: CodePr
         expiresAt={invitation.invitation_expires_at}
         onRenew={async () => onInvited(await invite(space, member, invitation.role))}
       />
+      {invitation.transfer_folder && (
+        <p>{words.invite.transferFolder(member, invitation.transfer_folder)}</p>
+      )}
       <div role="status">
         {!isOver && (
           <>

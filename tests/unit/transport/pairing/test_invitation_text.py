@@ -2,9 +2,11 @@
 
 import textwrap
 
+import msgspec
 import pytest
 
 from crdt.errors import InvalidError
+from transport.pairing.circle_ticket import with_checksum
 from transport.pairing.invitation_text import (
     PastedInvitation,
     find_invitation,
@@ -60,6 +62,15 @@ def test_a_part_of_an_invitation_is_called_incomplete(pasted):
 def test_codes_and_links_are_found_too(released):
     """The full stop of the sentence is no part of them."""
     assert find_invitation(f"Type this on 2027-01-03: {released}. Thanks") == released
+
+
+def test_invitations_of_other_versions_are_read():
+    """Earlier ones lack the transfer folder, and later ones may have more."""
+    fields = [*msgspec.structs.astuple(INVITATION)]
+
+    for each in (fields[:-1], [*fields, "more"]):
+        text = f"fractality-space-{with_checksum(msgspec.msgpack.encode(each))}"
+        assert parse_invitation(text) == INVITATION
 
 
 def test_a_lasting_invitation_has_its_secret_as_password():
