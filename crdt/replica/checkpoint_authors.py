@@ -12,7 +12,7 @@ import apsw
 from crdt.envelope_log.authorship import body_document
 from crdt.ids import shard_of
 from crdt.replica.graph_writer import GraphWriter
-from crdt.store.unseen_changes import Arrival, attribute, unattributed
+from crdt.store.unseen_changes import ChangeFlag, attribute, unattributed
 
 
 def attribute_changes(
@@ -28,10 +28,12 @@ def attribute_changes(
     writers = _last_writes(store, held if changes else {})
     for row, node, step, flags in changes:
         shard = shard_of(writer.keys.shard_secret, writer.index.keys.key(node))
-        of_text = writers[body_document(node)] if Arrival.TEXT in flags else {}
+        of_text = writers[body_document(node)] if ChangeFlag.TEXT in flags else {}
         envelopes = [*(of_text or writers[shard]).items()] or [giver]
         if len(envelopes) > 1:
-            doubt = Arrival.MIXED if of_text else Arrival.MIXED | Arrival.UNCERTAIN
+            doubt = (
+                ChangeFlag.MIXED if of_text else ChangeFlag.MIXED | ChangeFlag.UNCERTAIN
+            )
             attribute(store, row, envelopes, flags | doubt)
             continue
         attribute(store, row, envelopes, flags)

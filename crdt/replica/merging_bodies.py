@@ -18,7 +18,7 @@ from crdt.store.devices import OWN_DEVICE
 from crdt.store.editors import claim_editors
 from crdt.store.property_changes import note_invalid_front
 from crdt.store.text_versions import is_unmerged
-from crdt.store.unseen_changes import Arrival
+from crdt.store.unseen_changes import ChangeFlag
 from crdt.store.withheld_trash import write_text_hash
 from crdt.yjs.derived_clients import is_derived, read_first_text
 from crdt.yjs.profile import BODY
@@ -110,9 +110,9 @@ def _note_history(
     batch: WriteBatch, number: int, before: str, after: str, *, is_typed: bool
 ) -> None:
     """Add the replaced text to the history, unless it was an interim Yjs merge."""
-    batch.past.note_arrival(number, Arrival.TEXT)
+    batch.past.note_arrival(number, ChangeFlag.TEXT)
     if batch.mixtures.holds(number, before):
-        batch.past.note_arrival(number, Arrival.MIXED)
+        batch.past.note_arrival(number, ChangeFlag.MIXED)
     else:
         batch.past.note_edited_text(number, before, after, is_typed=is_typed)
     if is_unmerged(batch.connection, number):
@@ -158,7 +158,7 @@ def _merge_first_text(
         if batch.origin is not None:
             batch.versions.first_authors[number] = batch.origin
     hashes = batch.bodies.begin(number, text, change.update)
-    batch.past.note_arrival(number, Arrival.TEXT)
+    batch.past.note_arrival(number, ChangeFlag.TEXT)
     batch.past.note_text(number, "", is_typed=not is_derived(client))
     batch.set_body(number, text, hashes, (change,))
     batch.fold_again(number)

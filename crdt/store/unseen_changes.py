@@ -13,7 +13,7 @@ import apsw
 from crdt.store.devices import UNKNOWN_DEVICE
 
 
-class Arrival(IntFlag):
+class ChangeFlag(IntFlag):
     """What a change did to a node, and what is known about it."""
 
     NEW = auto()
@@ -30,7 +30,7 @@ def write_unseen(
     envelope: tuple[int, int],
     step: int,
     now_ms: int,
-    arrivals: Mapping[int, Arrival],
+    arrivals: Mapping[int, ChangeFlag],
 ) -> None:
     """Store the changes of one step, by node. `envelope` is (device, sequence)."""
     connection.executemany(
@@ -60,20 +60,20 @@ def delete_seen(connection: apsw.Connection, seen: Mapping[int, int]) -> None:
     )
 
 
-def unattributed(connection: apsw.Connection) -> list[tuple[int, int, int, Arrival]]:
+def unattributed(connection: apsw.Connection) -> list[tuple[int, int, int, ChangeFlag]]:
     """Return (id, node, step, flags) of the changes that checkpoints have brought."""
     rows = connection.execute(
         "SELECT id, node, step, flags FROM unseen_change WHERE device = ?",
         (UNKNOWN_DEVICE,),
     )
-    return [(row, node, step, Arrival(flags)) for row, node, step, flags in rows]
+    return [(row, node, step, ChangeFlag(flags)) for row, node, step, flags in rows]
 
 
 def attribute(
     connection: apsw.Connection,
     row: int,
     envelopes: Iterable[tuple[int, int]],
-    flags: Arrival,
+    flags: ChangeFlag,
 ) -> None:
     """Replace a checkpoint's change by one for each (device, sequence)."""
     connection.executemany(

@@ -46,7 +46,7 @@ def test_a_replace_in_thirty_notes_is_reverted(browser: Browser, group: Group) -
         dots = page.get_by_role("img", name="Changed since you looked")
         expect(dots).not_to_have_count(0)
         assert barriers(page) == []
-        keep_picture(page, "changes-list")
+        keep_picture(page, "changes-light")
         rows.first.get_by_role("button").press("Enter")
         expect(page.get_by_role("dialog").locator("del")).to_have_text("threshold")
         keep_picture(page, "changes-difference")

@@ -4,7 +4,7 @@ import re
 from collections.abc import Collection
 from typing import Final, Literal
 
-type Address = Literal["mention", "reply"]
+type MentionKind = Literal["mention", "reply"]
 
 _COMMENT: Final = re.compile(r"[\s>]*>\s*\[!comment\]", re.IGNORECASE)
 _QUOTED: Final = re.compile(r"\s*>")
@@ -22,9 +22,9 @@ class Addressee:
             rf"(?<![\w\\])@({'|'.join(names)})(?!\w)", re.IGNORECASE
         )
 
-    def lines_in(self, text: str) -> dict[str, Address]:
+    def lines_in(self, text: str) -> dict[str, MentionKind]:
         """Return the lines that mention the member, or follow theirs in a comment."""
-        found: dict[str, Address] = {}
+        found: dict[str, MentionKind] = {}
         if "@" not in text and "[!" not in text:
             return found
         is_comment = has_spoken = False

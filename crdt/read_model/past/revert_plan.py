@@ -19,7 +19,7 @@ from crdt.read_model.past.undo_plan import (
 )
 from crdt.read_model.past.unseen import IS_UNSEEN, looks_different
 from crdt.store.erasures import read_pending
-from crdt.store.unseen_changes import Arrival
+from crdt.store.unseen_changes import ChangeFlag
 
 _ARRIVALS: Final = (
     "SELECT device, sequence, step, flags FROM unseen_change"
@@ -68,12 +68,12 @@ def plan_revert(
         for device, sequence, step, flags in rows
         if sequence <= changes.through.get(device, 0)
     }
-    if not own or any(flags & Arrival.MIXED for *_, flags in rows):
+    if not own or any(flags & ChangeFlag.MIXED for *_, flags in rows):
         return None
     runs = _runs(graph, number, own.keys())
     fields = present = fields_of(node)
     text = present_text = graph.text(number)
-    if any(flags & Arrival.NEW for flags in own.values()):
+    if any(flags & ChangeFlag.NEW for flags in own.values()):
         is_untouched = all(is_own or each.text is None for is_own, each in runs)
         gone = FormerNode(msgspec.structs.replace(present, is_deleted=True))
         is_removed = is_untouched and not present.is_deleted

@@ -21,22 +21,22 @@ from crdt.graph.origin import (
     shown_metadata,
 )
 from crdt.graph.records import LINKED_TYPES, Node, is_same
-from crdt.read_model.past.mentions import Address, Addressee
+from crdt.read_model.past.mentions import Addressee, MentionKind
 from crdt.read_model.past.node_past import FieldsBefore, changes_since, fields_of
 from crdt.read_model.rows import read_node
 from crdt.store.bodies import load_text
 from crdt.store.erasures import all_pending, read_pending
-from crdt.store.unseen_changes import Arrival
+from crdt.store.unseen_changes import ChangeFlag
 
 type ChangeKind = Literal["new", "edited", "renamed", "deleted"]
 
 IS_UNSEEN: Final = "device > 0 AND sequence > ifnull(:seen ->> ('$.' || device), 0)"
 """SQL condition for rows of `unseen_change`; `:seen` is JSON of sequences by device."""
 _BY_NODE: Final = f"""
-    SELECT unseen.node, feed_sequence, max(time_ms), max(flags & {Arrival.NEW}),
-    min(step) FILTER (WHERE flags & {Arrival.FIELDS}),
-    min(step) FILTER (WHERE flags & {Arrival.TEXT}),
-    json_group_array(DISTINCT device) FILTER (WHERE NOT flags & {Arrival.UNCERTAIN}),
+    SELECT unseen.node, feed_sequence, max(time_ms), max(flags & {ChangeFlag.NEW}),
+    min(step) FILTER (WHERE flags & {ChangeFlag.FIELDS}),
+    min(step) FILTER (WHERE flags & {ChangeFlag.TEXT}),
+    json_group_array(DISTINCT device) FILTER (WHERE NOT flags & {ChangeFlag.UNCERTAIN}),
     json_group_array(DISTINCT device), min(step)
     FROM unseen_change AS unseen CROSS JOIN node ON node.id = unseen.node
     WHERE {IS_UNSEEN} AND unseen.node BETWEEN :first AND :last
@@ -63,7 +63,7 @@ class _Arrivals(msgspec.Struct, frozen=True):
 class Mention(msgspec.Struct, frozen=True):
     """A line that another member added, and that addresses the person."""
 
-    kind: Address
+    kind: MentionKind
     line: str
     device: int
 
@@ -177,7 +177,7 @@ class UnseenNodes:
     def _mention(
         self,
         arrivals: _Arrivals,
-        lines: Mapping[str, Address],
+        lines: Mapping[str, MentionKind],
         devices: list[int],
         person: Addressee,
     ) -> Mention | None:

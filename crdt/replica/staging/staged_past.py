@@ -33,7 +33,7 @@ from crdt.read_model.past.node_past import (
 )
 from crdt.read_model.past.unseen import looks_different
 from crdt.store.devices import OWN_DEVICE
-from crdt.store.unseen_changes import Arrival, extend_unseen, write_unseen
+from crdt.store.unseen_changes import ChangeFlag, extend_unseen, write_unseen
 
 
 class _Replaced(msgspec.Struct):
@@ -60,7 +60,7 @@ class _Step(msgspec.Struct):
     """The first node number that the step's request created; those need no history."""
     sequence: int
     nodes: dict[int, _Replaced] = {}
-    arrivals: dict[int, Arrival] = {}
+    arrivals: dict[int, ChangeFlag] = {}
 
     @property
     def place(self) -> tuple[int, int]:
@@ -113,9 +113,9 @@ class StagedPast(msgspec.Struct, eq=False):
         step = self._step()
         if step.sequence and after is not None and after.type not in LINKED_TYPES:
             if before is None:
-                self.note_arrival(number, Arrival.NEW)
+                self.note_arrival(number, ChangeFlag.NEW)
             elif looks_different(fields_of(before), fields_of(after)):
-                self.note_arrival(number, Arrival.FIELDS)
+                self.note_arrival(number, ChangeFlag.FIELDS)
         if before is None:
             if number < step.new_from:
                 step.replaced(number).was_absent = True
@@ -129,7 +129,7 @@ class StagedPast(msgspec.Struct, eq=False):
         if replaced.fields is None and not replaced.was_absent:
             replaced.fields = fields
 
-    def note_arrival(self, number: int, arrival: Arrival) -> None:
+    def note_arrival(self, number: int, arrival: ChangeFlag) -> None:
         """Note a change that the person has yet to see."""
         step = self._step()
         if step.sequence:
@@ -140,7 +140,7 @@ class StagedPast(msgspec.Struct, eq=False):
         if self.sequence:
             for number, node in nodes.items():
                 if node.type not in LINKED_TYPES:
-                    self.note_arrival(number, Arrival.NEW)
+                    self.note_arrival(number, ChangeFlag.NEW)
 
     def note_text(self, number: int, before: str, *, is_typed: bool) -> None:
         """Note that the body of a node changes; `is_typed` if letter by letter."""

@@ -4,6 +4,7 @@ import { useState } from "preact/hooks";
 import { ask, Problem } from "../api/client.ts";
 import type { UnseenChange, UnseenList } from "../api/schema.ts";
 import { canEdit, vaultSpaces } from "../api/spaces.ts";
+import { unseen } from "../api/unseen.ts";
 import { Button, ErrorLine, FromScript, Headline } from "../shell/pieces.tsx";
 import type { ScreenProps } from "../shell/route.ts";
 import { spaceName } from "../shell/space_names.ts";
@@ -11,7 +12,6 @@ import { ago, texts } from "../texts/texts.ts";
 import { UnseenDifference } from "./difference.tsx";
 import { lineOf, membersOf, pathOf } from "./naming.ts";
 import { RevertPreview } from "./revert.tsx";
-import { unseen } from "./unseen.ts";
 
 const FIRST_SHOWN = 100;
 const words = texts.changes;
@@ -82,6 +82,7 @@ function Rows({ space, list }: { space: string; list: UnseenList }) {
       <p class="changes-tools">
         {members.length > 1 && (
           <select
+            class="space-select"
             aria-label={words.madeBy}
             value={member ?? ""}
             onChange={({ currentTarget }) => choose(currentTarget.value)}

@@ -6,7 +6,6 @@ import { askForFolder, askForNote } from "../actions/arranging.ts";
 import { phone } from "../api/companion.ts";
 import { hasShared } from "../api/spaces.ts";
 import { Resting, useAnswer } from "../api/use_answer.ts";
-import { UnseenCount } from "../changes/signs.tsx";
 import { NewCount } from "../circles/new_count.tsx";
 import { newMap } from "../mind_map/new_map.ts";
 import { openToday, toggleTree } from "../palette/keys.ts";
@@ -21,6 +20,7 @@ import { visits } from "../shell/panes.ts";
 import { addressIn, addressTo, place } from "../shell/route.ts";
 import { texts } from "../texts/texts.ts";
 import { Tree } from "../tree/tree.tsx";
+import { UnseenCount } from "../tree/unseen_signs.tsx";
 import { SidebarEdge } from "./sidebar_edge.tsx";
 import { StatusLine } from "./status_line.tsx";
 
@@ -78,6 +78,11 @@ export function Sidebar() {
           <Icon name="today" />
           <span>{words.today}</span>
         </button>
+        {hasShared.value && (
+          <ScreenLink screen="changes" icon="changes" name={texts.changes.name}>
+            {!isStarting && <UnseenCount />}
+          </ScreenLink>
+        )}
       </div>
       <Resting.Provider value={isStarting}>
         {hasTree.value && !keptSearch.value && <Tree />}
@@ -90,11 +95,6 @@ export function Sidebar() {
         <ScreenLink screen="circles" icon="circles" name={texts.circles.name}>
           {!isStarting && <NewInCircles />}
         </ScreenLink>
-        {hasShared.value && (
-          <ScreenLink screen="changes" icon="changes" name={texts.changes.name}>
-            {!isStarting && <UnseenCount />}
-          </ScreenLink>
-        )}
         <ScreenLink screen="home" icon="activity" name={words.home} />
         <ScreenLink screen="trash" icon="trash" name={texts.alive.kinds.trash.name} />
         <ScreenLink screen="settings" icon="settings" name={words.settings} />

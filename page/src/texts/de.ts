@@ -515,7 +515,7 @@ export const de: Texts = {
       change: "Wird zurückgenommen",
       keep: "Bleibt: lässt sich nicht von Bearbeitungen anderer trennen",
     },
-    conflict: "Konflikt mit einer späteren Bearbeitung: Beide Fassungen bleiben",
+    conflict: "Konflikt mit einer späteren Bearbeitung: Beide Versionen bleiben",
     revert: "Zurücknehmen",
     reverted: (count) => `Änderungen in ${many(count, "einer Datei", "Dateien")} zurückgenommen.`,
   },

@@ -511,7 +511,7 @@ export const en = {
     effects: {
       remove: "Goes to the trash",
       restore: "Comes back from the trash",
-      change: "Reverted",
+      change: "Will be reverted",
       keep: "Stays: cannot be separated from others' edits",
     },
     conflict: "Conflict with a later edit: both versions stay",

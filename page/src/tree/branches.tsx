@@ -6,7 +6,7 @@ import { ask } from "../api/client.ts";
 import type { TreeEntry, TreeEntries } from "../api/schema.ts";
 import type { SpaceId } from "../api/space.ts";
 import { useReading } from "../api/use_answer.ts";
-import { UnseenDot } from "../changes/signs.tsx";
+import { UnseenDot } from "./unseen_signs.tsx";
 import { shows, visits } from "../shell/panes.ts";
 import { Button } from "../shell/pieces.tsx";
 import { nameOf } from "../shell/reading.ts";

@@ -1,4 +1,4 @@
-"""What the matcher knows of a vault, beyond the scan of the folder that asks."""
+"""Describes what the matcher knows of a vault, beyond the scan of one folder."""
 
 from collections.abc import Collection, Iterable, Mapping, Sequence, Set
 from posixpath import basename

@@ -4,8 +4,8 @@ import { useComputed } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import { type NodeRef, referenceTo } from "../api/space.ts";
 import { vaultSpaces } from "../api/spaces.ts";
+import { dotted, followUnseen, unseenCount } from "../api/unseen.ts";
 import { texts } from "../texts/texts.ts";
-import { dotted, followUnseen, unseenCount } from "./unseen.ts";
 
 /** It also reads the lists that the dots and the screen show. */
 export function UnseenCount() {

@@ -1,10 +1,10 @@
 // What other members changed in each shared space since the person last looked.
 
 import { computed, signal } from "@preact/signals";
-import { ask, Problem } from "../api/client.ts";
-import { afterEvents } from "../api/events.ts";
-import type { UnseenList } from "../api/schema.ts";
-import { referenceTo } from "../api/space.ts";
+import { ask, Problem } from "./client.ts";
+import { afterEvents } from "./events.ts";
+import type { UnseenList } from "./schema.ts";
+import { referenceTo } from "./space.ts";
 
 /** By the id of the space. One that has not answered yet is missing. */
 export const unseen = signal<ReadonlyMap<string, UnseenList | Problem>>(new Map());
