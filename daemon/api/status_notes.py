@@ -12,12 +12,13 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from crdt.errors import FractalityError
-from crdt.graph.origin import origin_of
+from crdt.graph.origin import Origin, origin_of
 from daemon.api.attention import owner_attention
 from daemon.api.attention_shapes import AttentionDocument
 from daemon.api.service import Service
 from daemon.api.unseen_changes import UnseenChanges
 from daemon.core.faults import logged
+from fractality_client.unseen import MentionDocument
 
 if TYPE_CHECKING:
     from daemon.notes.folders.status_note import ListedConflict, ListedMention
@@ -25,7 +26,7 @@ if TYPE_CHECKING:
 logger = logging.getLogger(__name__)
 
 _LOOK_SECONDS: Final = 3.0
-_MOST_CONFLICTS: Final = 100
+_MOST_LISTED: Final = 100
 _WAITING_MS: Final = 60_000
 _OFFLINE_MS: Final = 24 * 3600 * 1000
 """The delay before an offline peer is listed. Devices are off most of the time, so
@@ -59,6 +60,37 @@ class LastingEntries:
         ]
 
 
+class _Mentions:
+    """Reads the unseen mentions of a space again only after an event."""
+
+    def __init__(self) -> None:
+        self._read: dict[str, tuple[object, list[tuple[MentionDocument, Origin]]]] = {}
+
+    async def within(
+        self, spaces: Sequence[Service], vault: Path
+    ) -> list[ListedMention]:
+        """Return the mentions and replies in a vault's files."""
+        from daemon.notes.folders.status_note import ListedMention
+
+        found = []
+        for space in spaces:
+            folders = {e.source: Path(e.path) for e in space.notes_folders.reports()}
+            for mention, origin in await self._of(space):
+                folder = folders.get(origin.source)
+                if folder and folder.is_relative_to(vault):
+                    path = (folder / origin.item).relative_to(vault).as_posix()
+                    found.append(ListedMention(mention.member, path, mention.line))
+        return found[:_MOST_LISTED]
+
+    async def _of(self, space: Service) -> list[tuple[MentionDocument, Origin]]:
+        if space.personal is None:
+            return []
+        events = space.events.last, space.personal.events.last  # the latter has marks
+        if space.space not in self._read or self._read[space.space][0] != events:
+            self._read[space.space] = events, await UnseenChanges(space).mentions()
+        return self._read[space.space][1]
+
+
 def _delay_ms(entry: AttentionDocument) -> int:
     if entry.level in ("question", "problem") or entry.kind == "conflict":
         return 0  # from the second poll on: a renamed folder is briefly missing
@@ -70,12 +102,13 @@ async def keep_status_notes(service: Service, url: str) -> None:
     app's address.
     """
     lasting, loop = LastingEntries(), asyncio.get_running_loop()
-    is_failing = False
+    mentions, is_failing = _Mentions(), False
     while True:
         await service.notes_folders.wants_status_note.wait()
         try:
             entries = await owner_attention(service)
-            await _write(service, lasting.of(entries, int(loop.time() * 1000)), url)
+            shown = lasting.of(entries, int(loop.time() * 1000))
+            await _write(service, shown, mentions, url)
             is_failing = False
         except Exception as error:  # noqa: BLE001  # it must not end the daemon
             if not is_failing:
@@ -85,7 +118,10 @@ async def keep_status_notes(service: Service, url: str) -> None:
 
 
 async def _write(
-    service: Service, entries: Sequence[AttentionDocument], url: str
+    service: Service,
+    entries: Sequence[AttentionDocument],
+    mentions: _Mentions,
+    url: str,
 ) -> None:
     from daemon.notes.folders import status_note
 
@@ -108,8 +144,8 @@ async def _write(
             covered = [space] if is_shared else spaces
             has_conflicts = any(map(_is_conflict, shown))
             conflicts = await _conflicts(covered, root) if has_conflicts else []
-            mentions = [] if is_covered else await _mentions(covered, root)
-            text = status_note.status_text(conflicts, problems, url, mentions)
+            lines = [] if is_covered else await mentions.within(covered, root)
+            text = status_note.status_text(conflicts, problems, url, lines)
             with suppress(FractalityError):  # the folder itself reports disk errors
                 await asyncio.to_thread(status_note.write_status, root, text)
 
@@ -127,21 +163,6 @@ def _title(entry: AttentionDocument) -> str:
     return f"{entry.space_name}, {subject}" if entry.space_name else subject
 
 
-async def _mentions(spaces: Sequence[Service], vault: Path) -> list[ListedMention]:
-    """Return the unseen mentions and replies in the vault's files."""
-    from daemon.notes.folders.status_note import ListedMention
-
-    found = []
-    for space in (each for each in spaces if each.is_shared):
-        folders = {e.source: Path(e.path) for e in space.notes_folders.reports()}
-        for mention, origin in await UnseenChanges(space).mentions():
-            folder = folders.get(origin.source)
-            if folder and folder.is_relative_to(vault):
-                path = (folder / origin.item).relative_to(vault).as_posix()
-                found.append(ListedMention(mention.member, path, mention.line))
-    return found[:_MOST_CONFLICTS]
-
-
 async def _conflicts(spaces: Sequence[Service], vault: Path) -> list[ListedConflict]:
     """Return the conflicts in the vault, and one entry for all others."""
     from daemon.notes.folders.status_note import ListedConflict
@@ -149,7 +170,7 @@ async def _conflicts(spaces: Sequence[Service], vault: Path) -> list[ListedConfl
     found, has_others = [], False
     for space in spaces:
         folders = {e.source: Path(e.path) for e in space.notes_folders.reports()}
-        for each in await space.read(lambda e: e.conflicts(limit=_MOST_CONFLICTS)):
+        for each in await space.read(lambda e: e.conflicts(limit=_MOST_LISTED)):
             origin = origin_of(each.node)
             folder = folders.get(origin.source) if origin else None
             if origin and folder and folder.is_relative_to(vault):
