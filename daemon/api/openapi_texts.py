@@ -117,7 +117,7 @@ TAGS: Final = {
     "search": ("Search by words and by meaning.", "search models"),
     "history": (
         "Changes, versions, undo, conflicts and erasure.",
-        "changes history conflicts erasures",
+        "changes unseen history conflicts erasures",
     ),
     "energy": ("Networks, statistics and the land.", "networks numbers land"),
     "transfer": (

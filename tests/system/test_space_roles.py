@@ -41,6 +41,7 @@ OF_THIS_DEVICE = {
     "PUT /v1/numbers",
     "PUT /v1/backup/schedule",
     "DELETE /v1/pairing",
+    "POST /v1/seen",
     "POST /v1/peers",
     "POST /v1/sync",
     "POST /v1/folders",

@@ -93,7 +93,7 @@ async def get_unseen_diff(call: ScopedCall) -> web.Response:
 
 
 @route("POST /v1/seen", "Mark unseen changes as seen", {204: None}, phones=True)
-async def post_seen(call: Call, body: SeenContent) -> web.Response:
+async def post_seen_changes(call: Call, body: SeenContent) -> web.Response:
     """Mark changes as seen on all the person's devices. No member learns of it."""
     position = decode_vector(body.position)
     await UnseenChanges(call.service).mark(call.service, position)

@@ -402,7 +402,12 @@ EXAMPLES: Final = {
     "POST /v1/seen": Example(document={"position": ""}, broken={"position": ("x", 1)}),
     "POST /v1/reverts": Example(
         document={"member": "Ben", "keys": ["a"], "position": ""},
-        broken={"keys": ([], "a"), "position": ("x.1", None)},
+        broken={
+            "member": (1, None),
+            "keys": ([], "a"),
+            "position": ("x.1", None),
+            "dry_run": (1, None),
+        },
     ),
     "GET /v1/undo": Example(),
     "POST /v1/undo": Example(
