@@ -105,9 +105,8 @@ class HistoryReader(NodeReader):
                 node, text = self.trashed(key)
             fields, former = self._unseen.last_seen(node, number, seen)
         now = NodeVersion(fields_of(node), text, ())
-        return fields and NodeVersion(
-            fields, former, ()
-        ), None if node.deleted_ms else now
+        last_seen = NodeVersion(fields, former, ()) if fields else None
+        return last_seen, now if node.deleted_ms is None else None
 
     def revert_plan(
         self, key: str, changes: RevertedChanges
@@ -116,7 +115,7 @@ class HistoryReader(NodeReader):
         with store_errors():
             graph, number = StoredGraph(self._connection, self._index), self._known(key)
             plan = plan_revert(graph, number, changes)
-            return plan and (plan, excerpt(graph.text(number), plan.text))
+            return (plan, excerpt(graph.text(number), plan.text)) if plan else None
 
     def device_ids(self) -> dict[int, DeviceId]:
         """Return the other devices by their local numbers."""

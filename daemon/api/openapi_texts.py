@@ -110,7 +110,7 @@ TAGS: Final = {
         "Nodes, their texts, folders and files.",
         (
             "nodes edits bodies thoughts named tree arranging daily_notes files batch"
-            " mind_maps note_export packed_notes"
+            " mind_maps note_export packed_notes tasks"
         ),
     ),
     "links": ("Edges, links and tags.", "edges links"),

@@ -96,7 +96,7 @@ class UnseenChanges:
             each.is_certain or len(members) == 1,
             format_time(each.time_ms),
             name_of(each.former) if each.former and each.kind == "renamed" else None,
-            each.mention and self._mention(each.mention),
+            self._mention(each.mention) if each.mention else None,
             shapes.source_of(each.node),
         )
 

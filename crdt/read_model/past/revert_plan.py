@@ -61,7 +61,7 @@ def plan_revert(
         return None  # the place of a topic depends on edges
     if is_erased(node) or read_pending(store, number):
         return None
-    values = {"node": number, "seen": json.dumps(changes.seen)}
+    values: dict[str, int | str] = {"node": number, "seen": json.dumps(changes.seen)}
     rows: list[Any] = store.execute(_ARRIVALS, values).fetchall()
     own = {
         step: flags

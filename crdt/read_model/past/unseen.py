@@ -124,7 +124,11 @@ class UnseenNodes:
         return fields_of(node), text
 
     def _arrivals(self, seen: Mapping[int, int], nodes: range) -> Iterator[_Arrivals]:
-        values = {"seen": json.dumps(seen), "first": nodes[0], "last": nodes[-1]}
+        values: dict[str, int | str] = {
+            "seen": json.dumps(seen),
+            "first": nodes[0],
+            "last": nodes[-1],
+        }
         rows: list[Any] = self._connection.execute(_BY_NODE, values).fetchall()
         return (_Arrivals(*row) for row in rows)
 
