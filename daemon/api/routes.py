@@ -75,6 +75,7 @@ from daemon.api.graph import (
     note_export,
     numbers,
     packed_notes,
+    related,
     search,
     space_moves,
     tasks,
@@ -108,7 +109,7 @@ _DECLARED: Final = (
     *_declared(conflicts, duplicates, attention, pasting, path_states, recovery_phrase),
     *_declared(arranging, note_export, space_moves, edits, changes, token_requests),
     *_declared(phones, spaces, sharing, lifecycle, restore, internet, invitations),
-    *_declared(unseen),
+    *_declared(unseen, related),
     *_declared(pairing, enrolment, devices, outer_address, relays, folders),
     *_OF_CIRCLES,
 )

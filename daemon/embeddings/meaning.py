@@ -29,7 +29,7 @@ from crdt.graph.scope import NodeScope
 from crdt.read_model.meaning.embeddings import StoredModel
 from crdt.read_model.meaning.passages import Passage
 from crdt.read_model.meaning.ranking import VectorQuery
-from crdt.read_model.meaning.vector_search import SimilarNode, VectorSearch
+from crdt.read_model.meaning.vector_search import NoteVector, SimilarNode, VectorSearch
 from crdt.replica.results import Committed
 from daemon.core.serial_tasks import SerialTasks, serial
 from daemon.core.writer.owner import Owner
@@ -322,6 +322,14 @@ class Meaning(RunningPart):
                 key, limit=limit, threshold=threshold, scopes=scopes
             )
         )
+        if found is None:
+            raise NoModelError((await self.status()).cause or NOT_YET)
+        return found
+
+    async def note_vector(self, key: str) -> NoteVector:
+        """Return the vector of a whole note. Raises `NoModelError` if it has none."""
+        self._check_ranking()
+        found = await self.read(lambda reader: reader.note_vector(key))
         if found is None:
             raise NoModelError((await self.status()).cause or NOT_YET)
         return found

@@ -66,6 +66,22 @@ class SimilarNode(msgspec.Struct, frozen=True):
     """The number of the passage that raises the resonance above that of the digest."""
 
 
+class NoteVector(msgspec.Struct, frozen=True):
+    """The vector of a whole note, which another graph's nodes can be compared with."""
+
+    direction: resonance.Direction
+    model: bytes
+    """The hash that identifies the embedding model."""
+
+
+class RelatedNode(msgspec.Struct, frozen=True):
+    """A node that is near a whole note in meaning."""
+
+    node: Node
+    resonance: float
+    is_blank: bool
+
+
 class VectorSearch(StoreReader):
     """Answers queries about the meaning of nodes of one graph."""
 
@@ -236,21 +252,48 @@ class VectorSearch(StoreReader):
         whole = self._whole_notes(model, [number]).get(number)
         if whole is None:
             return None
+        note = NoteVector(whole, model.tag)
+        found = self.related(note, limit, threshold, scopes, without=key)
+        return [(each.node, each.resonance) for each in found]
+
+    def note_vector(self, key: str) -> NoteVector | None:
+        """Return the vector of a node's digest and passages; None if it has none."""
+        number, model = self.number(key), self._loaded()[1]
+        if model is None:
+            return None
+        whole = self._whole_notes(model, [number]).get(number)
+        return None if whole is None else NoteVector(whole, model.tag)
+
+    def related(
+        self,
+        note: NoteVector,
+        limit: int,
+        threshold: float,
+        scopes: Sequence[NodeScope],
+        *,
+        without: str = "",
+    ) -> list[RelatedNode]:
+        """Return the nodes nearest to a note of any graph; those without text last.
+
+        The result is empty if the note was embedded by another model.
+        """
+        whole, model = note.direction, self._loaded()[1]
+        if model is None or model.tag != note.model:
+            return []
         query = VectorQuery(
-            quantise(whole[None]).tobytes(), model.number, scopes, number
+            quantise(whole[None]).tobytes(), model.number, scopes, self.number(without)
         )
         by_digest, by_passage = self._candidates(query, limit)
         others = self._whole_notes(model, [*by_digest.keys() | by_passage.keys()])
         near = {e: resonance.between_notes(whole, other) for e, other in others.items()}
-        written: list[tuple[Node, float]] = []
-        blank: list[tuple[Node, float]] = []
+        written: list[RelatedNode] = []
+        blank: list[RelatedNode] = []
         for each in sorted(near, key=lambda each: (-near[each], each)):
             if near[each] < threshold or len(written) == limit:
                 break
             for node in self._present(each, scopes):
-                (blank if self._is_blank(each, node) else written).append(
-                    (node, near[each])
-                )
+                found = RelatedNode(node, near[each], self._is_blank(each, node))
+                (blank if found.is_blank else written).append(found)
         return (written + blank)[:limit]
 
     def regions(self) -> list[tuple[list[Node], list[str]]] | None:

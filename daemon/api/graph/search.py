@@ -1,7 +1,7 @@
 """Routes that search nodes, compare their meaning, and detect changes of activity."""
 
 from collections.abc import Sequence
-from functools import cache, partial
+from functools import partial
 from typing import Final, Literal
 
 from aiohttp import web
@@ -11,7 +11,6 @@ from consensus.errors import EmbeddingError, NoModelError
 from consensus.rule.result import ConsensusNode
 from consensus.views.movement import Movement
 from crdt.errors import InvalidError
-from crdt.graph.origin import origin_of
 from crdt.graph.records import Node
 from crdt.graph.scope import NodeScope
 from crdt.ids import CircleId
@@ -34,6 +33,7 @@ from daemon.api import shapes
 from daemon.api.cursors import decode_number, encode_cursor
 from daemon.api.excluded_nodes import ranking_groups
 from daemon.api.graph.node_documents import documents
+from daemon.api.graph.related import LEAST_RELATED, SPARE_RELATED, template_check
 from daemon.api.graph.time_series import bounds
 from daemon.api.post_documents import note_matches
 from daemon.api.program_calls import check_right
@@ -64,11 +64,8 @@ _NEAREST: Final = 60
 """How many nodes the search by meaning contributes to a hybrid search, at least."""
 _RANKED_LAST: Final = "placeholder", "tag"
 """A short query is often nearer to their names than to any note."""
-_LEAST_RELATED: Final = 0.2
 _LEAST_MATCHING: Final = 0.5
 """The default minimum similarity of a circle's post to a note."""
-_SPARE_RELATED: Final = 20
-"""The number of extra related nodes read, to make up for templates, which rank last."""
 _WEAK_MATCH: Final = 0.5
 """A hit by meaning with a smaller share of the query's words shows its nearest passage
 instead of a highlight.
@@ -139,41 +136,25 @@ async def get_resonant(call: ScopedCall, query: shapes.ResonantQuery) -> web.Res
     """
     if query.circle is not None:
         return json_response(await _resonant_posts(call, query))
-    least = _LEAST_RELATED if query.threshold is None else query.threshold
-    found = list[tuple[Node, float]]()
+    least = LEAST_RELATED if query.threshold is None else query.threshold
+    found, is_template = list[tuple[Node, float]](), template_check(call.service)
     for ranked in await ranking_groups(call.service):
         if len(found) < query.limit:
             near = await call.service.meaning.resonant(
                 call.path["key"],
-                query.limit - len(found) + _SPARE_RELATED,
+                query.limit - len(found) + SPARE_RELATED,
                 least,
                 NodeScope.of(network=query.network),
                 *ranked,
             )
-            found += _templates_last(call, near)[: query.limit - len(found)]
+            near.sort(key=lambda each: is_template(each[0]))
+            found += near[: query.limit - len(found)]
     shown = documents(call, [node for node, _ in found])
     items = [
         shapes.Resonance(each, near)
         for each, (_, near) in zip(shown, found, strict=True)
     ]
     return json_response(shapes.ResonanceList(items, None))
-
-
-def _templates_last(
-    call: ScopedCall, found: Sequence[tuple[Node, float]]
-) -> list[tuple[Node, float]]:
-    from daemon.notes.moving.places import NewFilePlaces  # these are slow to load
-    from daemon.notes.templates import template_name
-
-    settings_of = cache(NewFilePlaces(call.service.settings_view).vault)
-
-    def is_template(node: Node) -> bool:
-        origin = origin_of(node)
-        return origin is not None and bool(
-            template_name(origin.item, settings_of(origin.source).templates)
-        )
-
-    return sorted(found, key=lambda each: is_template(each[0]))
 
 
 async def _resonant_posts(

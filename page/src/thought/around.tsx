@@ -5,6 +5,7 @@ import { ask } from "../api/client.ts";
 import type { Neighbour } from "../api/schema.ts";
 import type { NodeRef, SpaceId } from "../api/space.ts";
 import { changesEdges, useAnswer, useLast } from "../api/use_answer.ts";
+import { useNoteElsewhere } from "../links/placeholders.ts";
 import { linkTexts } from "../links/texts.ts";
 import { words as mapWords } from "../mind_map/texts.ts";
 import { Finder } from "../shell/finder.tsx";
@@ -17,28 +18,23 @@ import { texts } from "../texts/texts.ts";
 import { ATTACHMENT } from "../editor/file.ts";
 import { NAMED, RELATED, link } from "../actions/linking.ts";
 import { type Link, linksOf } from "./links.ts";
+import { RelatedNotes, useRelated } from "./related_notes.tsx";
 import { Relation } from "./relation.tsx";
 
 const FIRST_ASKED = 200;
 const MOST_ASKED = 1000; // the daemon answers no more
 const FIRST_SHOWN = 8;
-const MOST_CLOSE = 4;
 
 export function Around({ of: { space, key } }: { of: NodeRef }) {
   const [isWhole, setWhole] = useState(false);
   const limit = isWhole ? MOST_ASKED : FIRST_ASKED;
   const neighbours = useNeighbours(space, key, limit);
-  const { value: close } = useAnswer(
-    "GET /v1/nodes/{key}/resonant",
-    { space, path: { key }, query: { limit: FIRST_SHOWN + MOST_CLOSE } },
-    ({ type }) => type === "embedding.progress",
-  );
+  const related = useRelated({ space, key });
   if (neighbours === null) {
     return null;
   }
   const links = linksOf(neighbours);
   const taken = new Set([key, ...links.map(({ node }) => node.key)]);
-  const free = (close?.items ?? []).map(({ node }) => node).filter((node) => !taken.has(node.key));
   // `Files` and `Backlinks` show the others.
   const thoughts = links
     .filter(({ edge, isOutgoing }) => edge.type !== (isOutgoing ? ATTACHMENT : NAMED))
@@ -54,19 +50,7 @@ export function Around({ of: { space, key } }: { of: NodeRef }) {
         isWhole={isWhole}
         onWhole={() => setWhole(true)}
       />
-      {free.length > 0 && (
-        <section aria-label={texts.thought.close}>
-          <h2 class="kind">{texts.thought.close}</h2>
-          <ul>
-            {free.slice(0, MOST_CLOSE).map((node) => (
-              <li key={node.key} class="thought-link">
-                <ThoughtLine space={space} node={node} />
-                {canEdit(space) && <Button onClick={() => link(space, key, node.key)}>{texts.thought.link}</Button>}
-              </li>
-            ))}
-          </ul>
-        </section>
-      )}
+      <RelatedNotes of={{ space, key }} related={related} taken={taken} />
     </>
   );
 }
@@ -159,6 +143,7 @@ async function unlink(space: SpaceId, { id, type, from, to }: Link["edge"]): Pro
 
 function LinkLine({ space, link: shown }: { space: SpaceId; link: Link }) {
   const { edge, node, isOutgoing } = shown;
+  const elsewhere = useNoteElsewhere({ ...node, space });
   const relation = isOutgoing ? texts.thought.outgoing(edge.type) : texts.thought.incoming(edge.type);
   const remove = async () => {
     document.activeElement?.closest("section")?.querySelector("button")?.focus(); // the cross goes with its line
@@ -167,7 +152,7 @@ function LinkLine({ space, link: shown }: { space: SpaceId; link: Link }) {
   return (
     <li class="thought-link">
       <ThoughtLine space={space} node={node}>
-        <small>{isUnwritten(shown) ? linkTexts.unwritten : relation}</small>
+        <small>{isUnwritten(shown) && elsewhere === false ? linkTexts.unwritten : relation}</small>
       </ThoughtLine>
       <span class="thought-unlink" hidden={!canEdit(space)}>
         <Button onClick={remove} name={texts.thought.unlink(nameOf(node))}>

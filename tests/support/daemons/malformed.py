@@ -355,6 +355,7 @@ EXAMPLES: Final = {
     "POST /v1/nodes/{key}/pulse": Example("a", document={"energy": 1}),
     "GET /v1/nodes/{key}/stream": Example("a"),
     "GET /v1/nodes/{key}/neighbours": Example("a"),
+    "GET /v1/nodes/{key}/related": Example("a", refusal=503),
     "GET /v1/nodes/{key}/resonant": Example("a", refusal=503),
     "GET /v1/nodes/{key}/body": Example("a"),
     "PUT /v1/nodes/{key}/body": Example("a", content=b"text"),
