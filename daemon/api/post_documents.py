@@ -7,7 +7,7 @@ import msgspec
 
 from consensus.records.reply import post_key
 from crdt.ids import AuthorKey
-from daemon.api.routing import ScopedCall
+from daemon.api.routing import Call, ScopedCall
 from daemon.circles.members.circle import Circle
 from daemon.formats.timestamps import format_time
 from fractality_client.shapes import CirclePost, PostMatch
@@ -31,12 +31,17 @@ async def note_matches(call: ScopedCall, circle: str | None) -> NoteMatches:
     """Return the matches of the note that the path names."""
     key = call.service.reader.node(call.path["key"]).key
     items, pending, causes = list[PostMatch](), 0, list[str | None]()
-    saved_from = None
+    saved_from, space = None, call.service
+    # Circles belong to the personal space, which a shared space's program cannot read.
+    if isinstance(call, Call) and space.personal is not None:
+        call = msgspec.structs.replace(call, service=space.personal)
     for each in chosen_circles(call, circle):
-        note = (await call.service.matching().notes.notes(key)).get(key)
+        matching = call.service.matching()
+        shared = space.shared_notes() if space.is_shared else None
+        note = None if shared else (await matching.notes.notes(key)).get(key)
         if note and note.saved and note.saved.is_of(each.id):
             saved_from = each.id.hex()
-        found, compared = await call.service.matching().matches(each, key)
+        found, compared = await matching.matches(each, key, shared)
         items += (match_document(each, match) for match in found)
         pending += compared.pending
         causes.append(compared.cause)

@@ -67,6 +67,7 @@ from transport.rate_limit import TokenBucket
 
 if TYPE_CHECKING:
     from daemon.circles.matching.matching import Matching
+    from daemon.circles.matching.shared_notes import SharedNotes
 
 _BAD_CODES: Final = 10
 """The number of wrong sign-in codes per minute before rate limiting begins."""
@@ -165,6 +166,8 @@ class ScopedService(ServedHome, kw_only=True):
     bridge: Bridge
     matching: Callable[[], Matching]
     """Returns the component that matches notes with posts; the first call starts it."""
+    shared_notes: Callable[[], SharedNotes]
+    """Of a shared space: returns its notes, for the personal space's `matching`."""
     checks: Callable[[CircleId], CheckStatus]
     """Returns how many contributions of a circle are checked."""
     events: EventLog | ProgramEvents

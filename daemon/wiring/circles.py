@@ -34,6 +34,7 @@ from transport.relay.allowances import SpaceDevice
 
 if TYPE_CHECKING:
     from daemon.circles.matching.matching import Matching
+    from daemon.circles.matching.shared_notes import SharedNotes
 
 
 class CircleParts(msgspec.Struct, frozen=True):
@@ -46,6 +47,7 @@ class CircleParts(msgspec.Struct, frozen=True):
     bridge: Bridge
     checkers: VectorCheckers
     matching: Callable[[], Matching]
+    shared_notes: Callable[[], SharedNotes]
 
 
 async def connect_circles(
@@ -82,8 +84,17 @@ async def connect_circles(
         run_apart(later, made.run())
         return made
 
+    @cache
+    def shared_notes() -> SharedNotes:
+        from daemon.circles.matching.shared_notes import SharedNotes
+
+        made = SharedNotes(graph)
+        store.listeners.append(made.notes.committed)
+        later.callback(made.close)
+        return made
+
     return CircleParts(
-        circles, thoughts, publishing, posting, bridge, checkers, matching
+        circles, thoughts, publishing, posting, bridge, checkers, matching, shared_notes
     )
 
 

@@ -256,6 +256,7 @@ async def _open_service(
         note_posting=circles.note_posting,
         bridge=circles.bridge,
         matching=circles.matching,
+        shared_notes=circles.shared_notes,
         checks=circles.checkers.status,
         reader=parts.enter_context(GraphReader(database, index)),
         settings_view=parts.enter_context(CommittedView(database, index)),

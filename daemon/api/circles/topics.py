@@ -3,6 +3,7 @@
 import hashlib
 import secrets
 from collections.abc import Sequence
+from contextlib import suppress
 from functools import partial
 from http import HTTPStatus
 from typing import TYPE_CHECKING, Any, Final
@@ -10,7 +11,7 @@ from typing import TYPE_CHECKING, Any, Final
 import msgspec
 from aiohttp import web
 
-from crdt.errors import ConflictError
+from crdt.errors import ConflictError, StoreError
 from crdt.ids import AuthorKey
 from daemon.api.circles import match_shapes as shapes
 from daemon.api.circles.circles import circle_of
@@ -25,6 +26,7 @@ from fractality_client.new_keys import END_BYTES
 
 if TYPE_CHECKING:
     from daemon.api.circles.saving import SavedPart
+    from daemon.circles.matching.matching import ComparisonState
     from daemon.circles.matching.topics import MemberTopic, MemberTopics, SavedNote
 
 _LISTED_POSTS: Final = 6
@@ -41,14 +43,15 @@ async def list_topics(call: Call, query: shapes.TopicsQuery) -> web.Response:
     """Return all topics, or those that the person has no note on."""
     circle = circle_of(call)
     found = await _topics(call, circle)
-    topics = await found.gaps() if query.gaps else found.topics
+    shared = await _compared_shared(call, circle) if query.gaps else []
+    topics = await found.gaps(shared) if query.gaps else found.topics
     page, following = page_of(topics, lambda e: e.key.hex(), query.limit, query.cursor)
     return json_response(
         shapes.CircleTopicList(
             [_document(circle, each, _LISTED_POSTS) for each in page],
             len(topics),
             following,
-            pending=found.compared.pending,
+            pending=found.compared.pending + sum(e.pending_notes for e in shared),
             cause=found.compared.cause,
         )
     )
@@ -175,6 +178,15 @@ async def _topics(call: Call, circle: Circle) -> MemberTopics:
 
     service, excluded = call.service, await excluded_nodes(call.service)
     return await member_topics(service.matching(), service.bridge, circle, excluded)
+
+
+async def _compared_shared(call: Call, circle: Circle) -> list[ComparisonState]:
+    """Compare the circle's posts with each open shared space that the caller sees."""
+    matching, found = call.service.matching(), []
+    for space in call.shared_spaces():
+        with suppress(StoreError), space.using() as shared:
+            found.append(await matching.compared(circle, None, shared.shared_notes()))
+    return found
 
 
 async def _named(call: Call, circle: Circle) -> MemberTopic:

@@ -33,6 +33,7 @@ from daemon.circles.matching.comparison import (
 )
 from daemon.circles.matching.note_index import IndexedNote, OwnNoteIndex
 from daemon.circles.matching.post_index import IndexedPost, PostIndex
+from daemon.circles.matching.shared_notes import SharedNotes
 from daemon.circles.matching.stored_vectors import (
     StoredVectors,
     vectors_of_notes,
@@ -61,6 +62,8 @@ class ComparisonState(msgspec.Struct, frozen=True):
     pending: int = 0
     """How many texts are still to be embedded."""
     cause: str | None = None
+    pending_notes: int = 0
+    """How many of the pending texts are of notes."""
 
 
 class _OfModel:
@@ -129,33 +132,39 @@ class Matching:
         return await self._of(circle).index.posts()
 
     async def compared(
-        self, circle: Circle, key: NodeKey | None = None
+        self,
+        circle: Circle,
+        key: NodeKey | None = None,
+        shared: SharedNotes | None = None,
     ) -> ComparisonState:
         """Compare the user's notes with a circle's posts, using the vectors available.
         With `key`, wait briefly for the vectors of that note and its likely matches.
+        With `shared`, compare those notes in place of the personal ones.
         """
         model = self._models.of(circle.preset)
         if (cause := await model.why_missing()) is not None:
             return ComparisonState(None, cause=cause)
         vectors = self._of_models[model].vectors
-        comparison = await self._comparison(circle, model, key)
-        note = None if key is None else (await self.notes.notes(key)).get(key)
+        compare = partial(self._comparison, circle, model, key, shared)
+        comparison, index = await compare(), (shared or self).notes
+        note = None if key is None else (await index.notes(key)).get(key)
         if note is not None and vectors.is_busy:
             await vectors.hurry([note.title, note.compared], _WAIT_SECONDS)
-            comparison = await self._comparison(circle, model, key)
+            comparison = await compare()
             near = await asyncio.to_thread(
                 comparison.nearest_posts, note.key, _LIKELY_POSTS
             )
             await vectors.hurry([each.compared for each in near], _WAIT_SECONDS)
-            comparison = await self._comparison(circle, model, key)
-        pending = vectors.pending(_NOTES) + vectors.pending(circle.id)
-        return ComparisonState(comparison, pending, vectors.cause)
+            comparison = await compare()
+        of_notes = vectors.pending(shared or _NOTES)
+        pending = of_notes + vectors.pending(circle.id)
+        return ComparisonState(comparison, pending, vectors.cause, of_notes)
 
     async def matches(
-        self, circle: Circle, key: NodeKey
+        self, circle: Circle, key: NodeKey, shared: SharedNotes | None = None
     ) -> tuple[list[NoteMatch], ComparisonState]:
         """Return the matches of one note, the best first."""
-        found = await self.compared(circle, key)
+        found = await self.compared(circle, key, shared)
         if found.comparison is None:
             return [], found
         return await asyncio.to_thread(found.comparison.matches_of, key), found
@@ -210,10 +219,19 @@ class Matching:
         return known
 
     async def _comparison(
-        self, circle: Circle, model: CircleModel, key: NodeKey | None
+        self,
+        circle: Circle,
+        model: CircleModel,
+        key: NodeKey | None,
+        shared: SharedNotes | None = None,
     ) -> Comparison:
         state, dimension = self._of(circle), circle.records.sets.dimension
         async with self._lock:
+            if shared is not None:
+                vectors = self._of_models[model].vectors
+                own = await shared.compared(model.tag, vectors, key, dimension)
+                others = await self._others(circle, state, model)
+                return shared.comparison(circle.id, own, others)
             own = await self._own(self._of_models[model], key, dimension)
             others = await self._others(circle, state, model)
             last = state.comparison

@@ -80,10 +80,7 @@ class StoredVectors[TextId: Hashable]:
 
     async def of_search(self, texts: Sequence[str]) -> dict[str, bytes]:
         """Return the search index's vectors for `texts`, without storing copies."""
-        found: dict[str, bytes] = {}
-        for start in range(0, len(texts), _AT_ONCE):
-            some = texts[start : start + _AT_ONCE]
-            found |= await self._store.read(partial(_of_search, self._model, some))
+        found = await vectors_of_search(self._store, self._model, texts)
         for text in found:
             self._unsaved.pop(text, None)
         return found
@@ -115,6 +112,17 @@ class StoredVectors[TextId: Hashable]:
         self, rows: Mapping[TextId, HashedVector | None], connection: Connection
     ) -> None:
         self._write(connection, rows)
+
+
+async def vectors_of_search(
+    store: CircleStore, model: bytes, texts: Sequence[str]
+) -> dict[str, bytes]:
+    """Return the vectors that the search index of a store has for `texts`."""
+    found: dict[str, bytes] = {}
+    for start in range(0, len(texts), _AT_ONCE):
+        some = texts[start : start + _AT_ONCE]
+        found |= await store.read(partial(_of_search, model, some))
+    return found
 
 
 def vectors_of_notes(store: CircleStore, model: bytes) -> StoredVectors[NoteTextId]:

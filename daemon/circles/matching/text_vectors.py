@@ -67,6 +67,11 @@ class TextVectors:
         self._queue |= dict.fromkeys(missing)
         self.resume()
 
+    def drop(self, group: Hashable) -> None:
+        """Forget a group and its texts."""
+        self.want(group, ())
+        del self._wanted[group], self._missing[group]
+
     def resume(self) -> None:
         """Resume embedding after a failure."""
         if self._queue:

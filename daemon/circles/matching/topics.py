@@ -85,8 +85,11 @@ class MemberTopics(msgspec.Struct, frozen=True):
     compared: ComparisonState
     saved_map: SavedNote | None
 
-    async def gaps(self) -> list[MemberTopic]:
-        """Return the topics that the member has no note on, the most relevant first."""
+    async def gaps(self, shared: Iterable[ComparisonState] = ()) -> list[MemberTopic]:
+        """Return the topics that the member has no note on, the most relevant first.
+
+        `shared` are the comparisons of shared spaces, whose notes count too.
+        """
         if (comparison := self.compared.comparison) is None:
             return []
         open_ = {
@@ -95,6 +98,8 @@ class MemberTopics(msgspec.Struct, frozen=True):
             if not e.is_posted and all(note.is_empty for note in e.own_notes)
         }
         ids = {key: [post.id for post in each.posts] for key, each in open_.items()}
+        for other in filter(None, (each.comparison for each in shared)):
+            ids = {key: ids[key] for key in await asyncio.to_thread(other.gaps, ids)}
         return [open_[key] for key in await asyncio.to_thread(comparison.gaps, ids)]
 
     async def map(self) -> TopicMap:

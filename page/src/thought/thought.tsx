@@ -35,7 +35,8 @@ import { countEdit } from "../actions/pulses.ts";
 export function Thought({ space, names: [key = "", at = ""] }: ScreenProps) {
   const { value: node, problem } = useNode({ space, key }, ({ type }) => type.startsWith("sync."));
   const devices = useAnswer("GET /v1/devices", { space }).value?.items ?? [];
-  const circles = (useAnswer("GET /v1/circles", {}).value?.items ?? []).filter(({ state }) => state === "active" && space === null);
+  const active = (useAnswer("GET /v1/circles", {}).value?.items ?? []).filter(({ state }) => state === "active");
+  const circles = space === null ? active : []; // a shared note gets matches, but cannot be posted
   const [rename, question] = useRenaming();
   const [editor, setEditor] = useState<OpenEditor | null>(null);
   const pane = useContext(InPane);
@@ -56,7 +57,7 @@ export function Thought({ space, names: [key = "", at = ""] }: ScreenProps) {
       subject={key}
       version={node.version}
       onRename={canEdit(space) ? (label) => rename(node, label).then(() => countEdit(node)) : undefined}
-      panel={isMain && panel.isOpen.value && <Panel node={node} editor={editor} devices={devices} circles={circles} />}
+      panel={isMain && panel.isOpen.value && <Panel node={node} editor={editor} devices={devices} circles={active} />}
       tools={
         <>
           {isMain && node.type !== "file" && <ViewSwitch of={node} isMap={false} />}
@@ -70,7 +71,7 @@ export function Thought({ space, names: [key = "", at = ""] }: ScreenProps) {
       <ConflictBanner of={node} />
       <Text key={key} node={node} onEditor={setEditor} />
       <Files key={`files of ${key}`} node={node} />
-      {panel.covers.value && <FromCircles node={node} circles={circles} />}
+      {panel.covers.value && <FromCircles node={node} circles={active} />}
       {question}
       {isActive && <Meaning />}
       {isActive && <Large />}

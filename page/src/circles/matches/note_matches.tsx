@@ -1,8 +1,10 @@
 // What the person's circles have for the open note: replies, matches, or updates of saved posts.
 
+import { ask } from "../../api/client.ts";
 import type { DaemonEvent } from "../../api/event_stream.ts";
-import type { CircleDocument, NodeDocument } from "../../api/schema.ts";
-import { useAnswer } from "../../api/use_answer.ts";
+import type { CircleDocument } from "../../api/schema.ts";
+import { located, referenceTo, type VaultNode } from "../../api/space.ts";
+import { useAnswer, useReading } from "../../api/use_answer.ts";
 import { FoldButton } from "../../shell/fold.tsx";
 import { remembered } from "../../shell/remembered.ts";
 import { NoteReplies } from "../replies/note_replies.tsx";
@@ -14,27 +16,28 @@ import { words } from "../topics/texts.ts";
 const isFolded = remembered("matches-folded");
 
 interface NoteMatchesProps {
-  node: NodeDocument;
+  node: VaultNode;
   circles: readonly CircleDocument[];
 }
 
 export function NoteMatches({ node, circles }: NoteMatchesProps) {
   return (
     <>
-      {circles.map((circle) => (
-        <NoteReplies key={circle.id} of={node.key} circle={circle} />
-      ))}
+      {node.space === null &&
+        circles.map((circle) => <NoteReplies key={circle.id} of={node.key} circle={circle} />)}
       <MatchingPosts node={node} circles={circles} />
     </>
   );
 }
 
-function MatchingPosts({ node: { key, label }, circles }: NoteMatchesProps) {
+function MatchingPosts({ node, circles }: NoteMatchesProps) {
+  const { key, label } = node;
   const concerns = (event: DaemonEvent) =>
     changesTopics(event) && (!event.type.startsWith("node.") || event.key === key);
-  const { value } = useAnswer(
-    "GET /v1/nodes/{key}/matches",
-    { space: null, path: { key } },
+  // The events of circles come from the personal space, also for a shared note.
+  const { value } = useReading(
+    referenceTo(node),
+    (signal) => ask("GET /v1/nodes/{key}/matches", { ...located(node), signal }),
     concerns,
   );
   const origin = circles.find(({ id }) => id === value?.saved_from);
