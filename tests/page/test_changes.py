@@ -44,7 +44,9 @@ def test_a_replace_in_thirty_notes_is_reverted(browser: Browser, group: Group) -
         rows = page.get_by_role("region", name="lab").get_by_role("listitem")
         expect(rows.first).to_contain_text("Cem mentioned you: Is <b>0.5</b> right")
         dots = page.get_by_role("img", name="Changed since you looked")
-        expect(dots).not_to_have_count(0)
+        for folder in ("lab", "runs"):
+            page.locator(".tree").get_by_role("button", name=folder).first.click()
+        expect(dots).to_have_count(2 + len(NOTES))
         assert barriers(page) == []
         keep_picture(page, "changes-light")
         rows.first.get_by_role("button").press("Enter")
