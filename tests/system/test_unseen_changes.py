@@ -110,7 +110,9 @@ def test_a_revert_keeps_later_edits_and_is_one_step(group):
     (vault(ben) / "lab/draft.md").rename(vault(ben) / "lab/paper.md")
     (vault(ben) / "lab/old.md").unlink()
     save(ben, {"lab/spam.md": "Buy now.\n", "lab/joint.md": "Begun by Ben.\n"})
+    save(ben, {"lab/named.md": "Cem gives it a better name.\n"})
     group.settle(ada, ben, cem)
+    (vault(cem) / "lab/named.md").rename(vault(cem) / "lab/better.md")
     group.replace(cem, "plan", "0.5.", "0.5, as agreed.")
     group.replace(cem, "joint", "Ben.", "Ben, ended by Cem.")
     group.settle(ada, ben, cem)
@@ -126,16 +128,17 @@ def test_a_revert_keeps_later_edits_and_is_one_step(group):
         "old.md": "restore",
         "spam.md": "remove",
         "joint.md": "keep",
+        "better.md": "keep",
     }
     assert group.unseen(ada) == listed
     done = group.api(ada).request("POST", "/v1/reverts", wish)
     assert done.document == preview.document
     kept = {
         "plan.md": text_of("plan").replace("0.5.", "0.5, as agreed."),
-        "joint.md": spoilt["joint.md"],
+        **{name: spoilt[name] for name in ("joint.md", "better.md")},
     }
     wait_until(lambda: files_of(cem, "lab") == before | kept)
-    assert sorted(each[0] for each in group.rows(ada)) == ["joint.md", "plan.md"]
+    assert {each[0] for each in group.rows(ada)} == kept.keys()
     assert ("budget.md", "edited", "Ada") in group.rows(ben)
 
     run(ada, "undo", "--space", group.space, "--yes")

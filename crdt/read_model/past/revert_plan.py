@@ -10,7 +10,12 @@ import msgspec
 from crdt.graph.origin import is_erased
 from crdt.graph.records import TOPIC_TYPE
 from crdt.merging.text_merge import merge_texts
-from crdt.read_model.past.node_past import Before, changes_since, fields_of
+from crdt.read_model.past.node_past import (
+    Before,
+    FieldsBefore,
+    changes_since,
+    fields_of,
+)
 from crdt.read_model.past.undo_plan import (
     FormerNode,
     PresentGraph,
@@ -46,6 +51,11 @@ class NodeRevert(msgspec.Struct, frozen=True):
     """The text afterwards."""
 
     @property
+    def fields(self) -> FieldsBefore | None:
+        """The fields afterwards."""
+        return self.steps[0].fields
+
+    @property
     def has_conflict(self) -> bool:
         """Whether a later edit changed the same words."""
         merges = filter(None, (each.merge for each in self.steps))
@@ -74,9 +84,8 @@ def plan_revert(
     fields = present = fields_of(node)
     text = present_text = graph.text(number)
     if any(flags & ChangeFlag.NEW for flags in own.values()):
-        is_untouched = all(is_own or each.text is None for is_own, each in runs)
         gone = FormerNode(msgspec.structs.replace(present, is_deleted=True))
-        is_removed = is_untouched and not present.is_deleted
+        is_removed = not (present.is_deleted or _has_other_edits(runs, present))
         return NodeRevert("remove", [gone], text) if is_removed else None
     steps: list[FormerNode] = []
     after_fields, after_text = fields, text
@@ -96,6 +105,14 @@ def plan_revert(
         return None
     effect: UndoEffect = "restore" if present.is_deleted else "change"
     return NodeRevert(effect, [FormerNode(fields), *steps], text)
+
+
+def _has_other_edits(runs: Sequence[tuple[bool, Before]], now: FieldsBefore) -> bool:
+    for is_own, before in reversed(runs):
+        after, now = now, before.fields or now
+        if not is_own and (before.text is not None or looks_different(now, after)):
+            return True
+    return False
 
 
 def _runs(graph: PresentGraph, number: int, own: Set[int]) -> list[tuple[bool, Before]]:

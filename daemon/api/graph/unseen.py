@@ -11,12 +11,13 @@ from crdt.ids import NodeKey
 from crdt.read_model.graph_reader import GraphReader
 from crdt.read_model.past.diff import diff_parts, property_lines
 from crdt.read_model.past.history import NodeVersion, TextExcerpt
-from crdt.read_model.past.revert_plan import RevertedChanges
+from crdt.read_model.past.revert_plan import NodeRevert
 from daemon.api import shapes
 from daemon.api.graph.history import DiffDocument
 from daemon.api.graph.vaults import keeping_links
 from daemon.api.routing import Call, ScopedCall, json_response, route
 from daemon.api.unseen_changes import UnseenChanges
+from daemon.attachments.described import file_in
 from daemon.spaces.seen_marks import decode_vector
 from fractality_client.unseen import UnseenList
 
@@ -111,7 +112,8 @@ async def post_revert(call: Call, body: RevertContent) -> web.Response:
     service, position = call.service, decode_vector(body.position)
     service.owner.check_writable()
     changes = UnseenChanges(service).of_member(body.member, position)
-    items = await service.read(lambda e: [_plan(e, key, changes) for key in body.keys])
+    plans = await service.read(lambda e: [e.revert_plan(k, changes) for k in body.keys])
+    items = [_outcome(call, *each) for each in zip(body.keys, plans, strict=True)]
     keys = [each.key for each in items if each.effect != "keep"]
     if keys and not body.dry_run:
         command = RevertChanges(
@@ -123,11 +125,15 @@ async def post_revert(call: Call, body: RevertContent) -> web.Response:
     return json_response(RevertList(items))
 
 
-def _plan(reader: GraphReader, key: str, changes: RevertedChanges) -> RevertedNode:
-    found = reader.revert_plan(key, changes)
+def _outcome(
+    call: Call, key: str, found: tuple[NodeRevert, TextExcerpt] | None
+) -> RevertedNode:
     if found is None:
         return RevertedNode(key, "keep")
     plan, text = found
+    file = file_in(plan.fields.metadata) if plan.fields else None
+    if file and plan.effect != "remove" and call.service.files.is_gone(file.hash):
+        return RevertedNode(key, "keep")  # the former attachment is not kept any more
     return RevertedNode(key, plan.effect, text, plan.has_conflict)
 
 

@@ -518,7 +518,7 @@ export const de: Texts = {
       remove: "Kommt in den Papierkorb",
       restore: "Kommt aus dem Papierkorb zurück",
       change: "Wird zurückgenommen",
-      keep: "Bleibt: lässt sich nicht von Bearbeitungen anderer trennen",
+      keep: "Lässt sich nicht zurücknehmen",
     },
     conflict: "Konflikt mit einer späteren Bearbeitung: Beide Versionen bleiben",
     revert: "Zurücknehmen",

@@ -517,7 +517,7 @@ export const en = {
       remove: "Goes to the trash",
       restore: "Comes back from the trash",
       change: "Will be reverted",
-      keep: "Stays: cannot be separated from others' edits",
+      keep: "Cannot be reverted",
     },
     conflict: "Conflict with a later edit: both versions stay",
     revert: "Revert",
