@@ -83,7 +83,7 @@ class HistoryReader(NodeReader):
 
     @cached_property
     def _unseen(self) -> UnseenNodes:
-        return UnseenNodes(self._connection, self._may_read)
+        return UnseenNodes(self._connection, None)
 
     def unseen(
         self, seen: Mapping[int, int], person: Addressee

@@ -10,6 +10,7 @@ file:
 """
 
 from collections.abc import Callable
+from functools import cached_property
 from typing import Final
 
 import msgspec
@@ -25,6 +26,7 @@ from crdt.read_model.graph_reader import GraphReader
 from crdt.read_model.origins import PATH
 from crdt.read_model.past.history import NodeVersion
 from crdt.read_model.past.node_past import FieldsBefore
+from crdt.read_model.past.unseen import UnseenNodes
 from crdt.read_model.rows import NODE_COLUMNS, to_node
 from crdt.store.database import Database
 from crdt.store.sqlite_errors import store_errors
@@ -164,6 +166,10 @@ class ScopedReader(GraphReader):
         read in a note's text anyway.
         """
         return not self.scope.limits_kinds or self._includes(number)
+
+    @cached_property
+    def _unseen(self) -> UnseenNodes:
+        return UnseenNodes(self._connection, self._may_read)
 
     def _may_read(self, fields: FieldsBefore) -> bool:
         return self.scope.includes(fields.type, fields.network, fields.metadata)

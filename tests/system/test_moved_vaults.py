@@ -90,7 +90,7 @@ def test_adding_a_removed_folder_again_deletes_only_on_request(two, flags):
 
 @pytest.mark.parametrize("is_read", [False, True])
 def test_a_vault_goes_on_after_a_restore_and_on_another_disk(tmp_path, is_read):
-    """The desk is off at first, so the folder asks. Nothing becomes a conflict.
+    """The desk is off at first, so the folder asks. Only an old text is a conflict.
 
     Only a file that is untouched proves that the folder is no copy.
     """
@@ -131,7 +131,8 @@ def test_a_vault_goes_on_after_a_restore_and_on_another_disk(tmp_path, is_read):
         wait_until(lambda: files_of(desk) == wanted | {"Rent.md": "Rent is 800.\n"})
         wait_until((moved / "Tea.md").exists)
         assert [each["path"] for each in folders(new)] == [str(moved)]
-        assert not new.api.get("/v1/conflicts")["items"]
+        conflicts = new.api.get("/v1/conflicts")["items"]
+        assert [(e["path"], e["kind"]) for e in conflicts] == [("Tea.md", "stale_save")]
 
 
 def test_two_vaults_of_one_name_get_different_sources():

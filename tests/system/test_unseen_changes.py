@@ -163,9 +163,11 @@ def test_a_restored_version_is_a_change_by_its_restorer(group):
 def test_a_program_gets_only_its_folder(group):
     """It does not learn what a note was called or said before it came there."""
     ada, ben = group.ada, group.ben
-    group.replace(ben, "plan", "0.5", "0.2")
-    group.replace(ben, "open/list", "0.5", "0.2")
+    for name in ("plan", "budget", "open/list"):
+        group.replace(ben, name, "0.5", "0.2")
     (vault(ben) / "lab/draft.md").rename(vault(ben) / "lab/open/paper.md")
+    group.settle(ada, ben, group.cem)
+    (vault(ada) / "lab/budget.md").rename(vault(ada) / "lab/open/budget.md")
     group.settle(ada, ben, group.cem)
     folder = f"{group.unseen(ada)['items'][0]['source']['name']}/open"
     wish = {"name": "helper", "folders": [folder]}
@@ -175,7 +177,11 @@ def test_a_program_gets_only_its_folder(group):
         return GraphClient.of_home(ada.home, token, space=group.space)
 
     found = {(e.source.item, e.kind, e.former_name) for e in opened().unseen().items}
-    assert found == {("open/list.md", "edited", None), ("open/paper.md", "new", None)}
+    assert found == {
+        ("open/list.md", "edited", None),
+        ("open/paper.md", "new", None),
+        ("open/budget.md", "new", None),
+    }
     told = GraphTools(opened).unseen_changes()
     assert [each for each in ("list", "plan", "draft") if each in told] == ["list"]
     headers = {"Authorization": f"Bearer {token}"}

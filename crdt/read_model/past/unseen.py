@@ -88,8 +88,11 @@ class UnseenNodes:
     """Reads unseen changes, and compares each node only once per change."""
 
     def __init__(
-        self, connection: apsw.Connection, may_read: Callable[[FieldsBefore], bool]
+        self,
+        connection: apsw.Connection,
+        may_read: Callable[[FieldsBefore], bool] | None,
     ) -> None:
+        """A node is new to a reader that `may_read` only some of its versions."""
         self._connection = connection
         self._may_read = may_read
         self._compared: dict[tuple[str, _Arrivals], UnseenNode | None] = {}
@@ -144,12 +147,12 @@ class UnseenNodes:
                 e.before.fields for e in changes_since(*place, arrivals.fields_step)
             )
             fields = next(filter(None, found), fields)
-        if (
-            fields.is_deleted
-            or fields.type in LINKED_TYPES
-            or not self._may_read(fields)
-        ):
+        if fields.is_deleted or fields.type in LINKED_TYPES:
             return None, ""
+        if self._may_read is not None:
+            past = (e.before.fields for e in changes_since(*place, arrivals.first_step))
+            if not all(map(self._may_read, filter(None, past))):
+                return None, ""
         if arrivals.text_step is not None:
             texts = (e.before.text for e in changes_since(*place, arrivals.text_step))
             text = next((each for each in texts if each is not None), None)

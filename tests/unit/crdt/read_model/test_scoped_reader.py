@@ -46,6 +46,8 @@ NOT_SCOPED: Final = {
     "pending_erasures",
     "minor_nodes",
     "pins",
+    "device_ids",
+    "revert_plan",
     "trash_start_ms",
     "trashed",
     "trends",
@@ -162,7 +164,8 @@ def test_every_reading_is_tried() -> None:
     by_key = {"figures", "atp", "is_subtopic"}  # facts of a node already read
     beyond = {"attached"}  # what belongs to a node that may be read, wherever it is
     scoped = {name.split()[0] for name in READS}
-    scoped |= {"tagged", "matching", "has_title"}  # they have their own tests
+    # These have their own tests.
+    scoped |= {"tagged", "matching", "has_title", "tasks", "unseen", "since_seen"}
     assert methods == scoped | by_key | beyond | NOT_SCOPED
 
 

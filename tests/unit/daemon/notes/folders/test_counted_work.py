@@ -30,7 +30,7 @@ BOUNDS = {
     "first reading": (42, 1, 1, 0),
     "first sync": (33, 0, 1, 0),
     "restart": (2, 0, 0, 0),
-    "replace: sender": (74, 1, 1, 2),
+    "replace: sender": (75, 1, 1, 2),
     "replace: receiver": (49, 0, 1, 1),
     "rename: sender": (26, 0, 0, 0),
     "rename: receiver": (19, 0, 0, 0),

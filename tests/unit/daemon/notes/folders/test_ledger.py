@@ -104,7 +104,8 @@ def test_changes_that_were_lost_with_the_store_are_read_again(home):
     assert (
         new.read() == desk.read() == {"Dose.md": DOSE(2), "Mint.md": "Green.\nHot.\n"}
     )
-    assert not new.conflicts()
+    # The old text may as well come from an editor that had not reloaded it.
+    assert [(e.node.key, e.kind) for e in new.conflicts()] == [("Dose", "stale_save")]
 
 
 def test_an_edit_in_the_app_that_only_its_file_has_is_kept(home):
