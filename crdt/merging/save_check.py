@@ -105,7 +105,10 @@ def _judge_text(
     is_touched = bool(came & missing) or not came
     is_moved = not lost and _has_new_line(old, new, saved)
     is_reverted = bool(restored and (back or (added and not is_moved)))
-    is_undone = is_touched and (is_reverted or lost.total() > removed.total())
+    is_one_replacement = bool(removed) and came.total() <= added.total() + 1
+    is_third_value = is_one_replacement and not back and bool(own - before - after)
+    is_shortened = lost.total() > removed.total() and not is_third_value
+    is_undone = is_touched and (is_reverted or is_shortened)
     if not is_undone or _is_typo([*added.elements()], [*removed.elements()], is_usual):
         return _Verdict.UNKNOWN, 0
     distance = (pairs_before - own_pairs) + (own_pairs - pairs_before)

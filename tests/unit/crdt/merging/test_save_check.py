@@ -111,3 +111,11 @@ def test_the_check_shares_no_code_with_the_guess():
     imported = {e.module for e in ast.walk(tree) if isinstance(e, ast.ImportFrom)}
 
     assert not [each for each in imported if each.startswith(("crdt", "daemon"))]
+
+
+def test_a_third_value_may_have_any_length() -> None:
+    """It is the person's choice, unless the change has also added words elsewhere."""
+    old, new = "Ask [[baker]]\n\nLater.\n", "Ask [[village shop]]\n\nLater.\n"
+    saved = "Ask [[river people]] about the flour.\n\nLater.\n"
+    assert unseen_base(saved, new, [old]) is None
+    assert unseen_base(saved, new.replace("Later", "Not much later"), [old]) == old
