@@ -26,8 +26,8 @@ def group() -> Iterator[Group]:
         yield Group(house)
 
 
-def test_a_replace_in_thirty_notes_is_reverted(browser: Browser, group: Group) -> None:
-    """Cem's later question stays, comes first, and has a dot until it is seen."""
+def replace_and_ask(group: Group) -> dict[str, str]:
+    """Ben replaces a word everywhere, and Cem comments; return the files before."""
     ada, ben, cem = everybody = group.ada, group.ben, group.cem
     save(ada, {name: f"The threshold of {name} is 0.5.\n" for name in NOTES})
     group.settle(*everybody)
@@ -36,6 +36,13 @@ def test_a_replace_in_thirty_notes_is_reverted(browser: Browser, group: Group) -
     group.settle(*everybody)
     save(cem, {NOTES[7]: files_of(cem)[NOTES[7]] + COMMENT})
     group.settle(*everybody)
+    return before
+
+
+def test_a_replace_in_thirty_notes_is_reverted(browser: Browser, group: Group) -> None:
+    """Cem's later question stays, comes first, and has a dot until it is seen."""
+    ada, ben = group.ada, group.ben
+    before = replace_and_ask(group)
 
     with signed_in(browser, ada.api) as page:
         link = page.get_by_role("link", name="Changes")
