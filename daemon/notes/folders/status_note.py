@@ -29,9 +29,11 @@ HEADER: Final = (
     "Fractality writes this note, and removes it when all is well. It does not sync,"
     " and your edits to it are not kept."
 )
+_UNPUBLISHED: Final = {b"publish": b"false", b"published": b"false", b"draft": b"true"}
+"""The properties by which Obsidian Publish, Jekyll, Hugo and Quartz skip a note."""
 _OWN_START: Final = re.compile(
-    rb"(?:\xef\xbb\xbf)?(?P<properties>---\r?\n(?:(?!---).*\n)*---\r?\n)?"
-    rb"\s*(?i:# Fractality status\s+)?"
+    rb"(?:\xef\xbb\xbf)?(?:---\r?\n(?P<properties>(?:(?!---).*\n)*)---\r?\n)?"
+    rb"\s*(?i:# Fractality status\s+)?(?:---\r?\n(?:(?!---).*\n)*---\s+)?"
     + rb"\s+".join(map(re.escape, HEADER.encode().split()))
 )
 _RESOLVING: Final = (
@@ -115,7 +117,10 @@ def write_status(vault: Path, text: str | None) -> None:
     if present is not None:
         if (start := _OWN_START.match(present)) is None:
             return
-        properties, expected = start["properties"] or b"", content_digest(present)
+        properties, expected = (
+            start["properties"] or b"",
+            content_digest(present),
+        )
     if text is None:
         if expected is not None:
             disk.remove(STATUS_NOTE, expected)
@@ -125,12 +130,21 @@ def write_status(vault: Path, text: str | None) -> None:
     if present is not None and digest in present:
         return
     temporary = disk.prepare(
-        STATUS_NOTE, [properties, body, b"\n<!-- %b -->\n" % digest]
+        STATUS_NOTE, [_front_matter(properties), body, b"\n<!-- %b -->\n" % digest]
     )
     try:
         disk.place(temporary, STATUS_NOTE, expected)
     finally:
         disk.discard(temporary)
+
+
+def _front_matter(properties: bytes) -> bytes:
+    """Return front matter with these lines, and the properties of `_UNPUBLISHED`."""
+    names = {line.partition(b":")[0] for line in properties.splitlines()}
+    added = (
+        b"%b: %b\n" % each for each in _UNPUBLISHED.items() if each[0] not in names
+    )
+    return b"---\n%b%b---\n" % (properties, b"".join(added))
 
 
 def _link(name: str, path: str) -> str:

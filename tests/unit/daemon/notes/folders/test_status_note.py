@@ -24,6 +24,7 @@ from daemon.system.attention import Attention
 from fractality_client.messages import Message
 
 URL = "http://127.0.0.1:7373"
+UNPUBLISHED = "publish: false\npublished: false\ndraft: true\n---\n"
 PROPERTIES = "---\nupdated: 2026-03-01T10:15\ntags:\n  - inbox\n---\n"
 
 
@@ -47,7 +48,7 @@ def test_only_its_own_file_is_replaced_or_removed(tmp_path):
     for each in (text, f"{text}more", status_text([], [], URL)):
         write_status(tmp_path, each)
         found = [e.read_text().partition("\n<!--")[0] for e in tmp_path.iterdir()]
-        assert found == [each] * bool(each)
+        assert found == [f"---\n{UNPUBLISHED}{each}"] * bool(each)
 
     for own in (
         "",
@@ -88,7 +89,7 @@ def test_a_note_that_a_plugin_has_changed_stays_current(tmp_path, plugin):
     write_status(tmp_path, first)
     assert note.read_bytes() == changed
     write_status(tmp_path, second)
-    assert note.read_text().startswith(PROPERTIES + second)
+    assert note.read_text().startswith(PROPERTIES[:-4] + UNPUBLISHED + second)
     note.write_bytes(changed)
     write_status(tmp_path, None)
     assert not note.exists()
