@@ -13,24 +13,24 @@ class MentionDocument(msgspec.Struct, frozen=True):
     kind: Literal["mention", "reply"]
     """`mention`: it has `@` and their name. `reply`: it follows theirs in a comment."""
     member: str
-    """Who added it, by the signature of the change."""
+    """The member who added the line, by the signature of the change."""
     line: str
-    """Its first 200 characters."""
+    """The first 200 characters of the line."""
 
 
 class UnseenChange(msgspec.Struct, frozen=True):
-    """A note or attachment that differs from what the person last saw."""
+    """A shared note or attachment that other members changed since the seen mark."""
 
     key: str
     label: str
     kind: Literal["new", "edited", "renamed", "deleted"]
     """A renamed note may have been edited, too."""
     members: list[str]
-    """Who changed it, by the signatures of the changes."""
+    """The members who changed the node, by the signatures of their changes."""
     certain: bool
-    """If false, it may have been only one of `members`."""
+    """If false, only some of `members` may be authors of the change."""
     arrived_at: str
-    """When its last change reached this device."""
+    """When the node's last change reached this device."""
     former_name: str | None
     """If it was renamed: its former path in the shared folder, or its former label."""
     mention: MentionDocument | None
@@ -41,6 +41,6 @@ class UnseenList(msgspec.Struct, frozen=True):
     """All unseen changes of a space."""
 
     items: list[UnseenChange]
-    """Those with a `mention` first. Otherwise the last to arrive comes first."""
+    """The changes: those with a `mention` first, then by arrival, the latest first."""
     position: str
     """Send it to mark these changes as seen, or to revert some, and no later ones."""

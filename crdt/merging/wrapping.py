@@ -185,7 +185,7 @@ def _is_rewrapped(group: Sequence[_Paragraph]) -> bool:
 
 
 def _is_filled(paragraph: _Paragraph) -> bool:
-    """Whether some lines end in mid-sentence, and most of those are full."""
+    """Whether a paragraph is hard-wrapped: most mid-sentence breaks end a full line."""
     lines = zip(paragraph.lines, paragraph.full_lines(), strict=False)
     full = [is_full for line, is_full in lines if not _SENTENCE_END.search(line)]
     return bool(full) and 3 * sum(full) >= 2 * len(full)

@@ -22,12 +22,16 @@ from crdt.read_model.past.history import (
     read_trashed,
     read_version,
 )
-from crdt.read_model.past.mentions import Addressee
 from crdt.read_model.past.node_past import FieldsBefore, fields_of
 from crdt.read_model.past.revert_plan import NodeRevert, RevertedChanges, plan_revert
 from crdt.read_model.past.trash import trash_start_ms
 from crdt.read_model.past.undo_plan import StoredGraph, UndoPlan, plan_redo, plan_undo
-from crdt.read_model.past.unseen import UnseenNode, UnseenNodes, sequence_spans
+from crdt.read_model.past.unseen import (
+    Addressee,
+    UnseenNode,
+    UnseenNodes,
+    sequence_spans,
+)
 from crdt.read_model.rows import (
     read_node,
 )

@@ -66,6 +66,7 @@ from crdt.store.bodies import holds_body
 from crdt.store.devices import OWN_DEVICE, UNKNOWN_DEVICE
 from crdt.store.editors import claim_editors
 from crdt.store.shards import without_deleted
+from crdt.store.unseen_changes import unattributed, write_heads_before
 from crdt.vectors import EMPTY_CHAIN, ChainHead, merged
 from crdt.yjs.profile import BODY
 from crdt.yjs.update import parse
@@ -230,6 +231,9 @@ class CheckpointInstaller:
         covered = {device: head.sequence for device, head in present.heads.items()}
         floor = None if changes.floor is None else merged(changes.floor, covered)
         with self._writer.transaction():
+            if self._is_shared:
+                self._attribute()  # the changes of a checkpoint that this one replaces
+                write_heads_before(self._connection, self._numbered(self._chains.heads))
             _write(self._connection, present)
             changes.write_floor(floor)
         self._begun = present
@@ -359,6 +363,7 @@ class CheckpointInstaller:
         """Forget the checkpoint in progress. What it brought so far stays."""
         if self._begun is not None:
             with self._writer.transaction():
+                self._attribute()
                 self._connection.execute("DELETE FROM checkpoint")
             self._begun = None
             self._writer.end_checkpoint()
@@ -371,7 +376,7 @@ class CheckpointInstaller:
             self._deleted = []
         heads = self._newer_heads(present)
         with self._writer.transaction():
-            self._attribute(present)
+            self._attribute()
             self._chains.skip_to(heads)
             self._chains.raise_pasts(heads, present.heads)
             self._connection.execute("DELETE FROM checkpoint")
@@ -380,14 +385,24 @@ class CheckpointInstaller:
         self._writer.end_checkpoint()
         self._writer.report()
 
-    def _attribute(self, present: IncomingCheckpoint) -> None:
-        number, heads = self._chains.number, self._chains.heads
-        held = {
-            number(device): heads.get(device, EMPTY_CHAIN).sequence
-            for device in self._newer_heads(present)
+    def attribute_covered(self) -> None:
+        """Name the authors of a checkpoint's changes, if envelopes brought its rest."""
+        is_covered = self._begun is not None and self.present is None
+        if is_covered and unattributed(self._connection):
+            with self._writer.transaction():
+                self._attribute()
+
+    def _attribute(self) -> None:
+        if self._begun is not None:
+            attribute_changes(self._writer, self._numbered(self._begun.heads))
+
+    def _numbered(self, heads: Mapping[DeviceId, ChainHead]) -> dict[int, int]:
+        """Return the sequences of other devices' heads, by their local numbers."""
+        return {
+            self._chains.number(device): head.sequence
+            for device, head in heads.items()
+            if device != self._identity.device
         }
-        sequence = present.heads.get(present.giver, EMPTY_CHAIN).sequence
-        attribute_changes(self._writer, held, (number(present.giver), max(sequence, 1)))
 
 
 def _read(connection: apsw.Connection) -> IncomingCheckpoint | None:

@@ -52,6 +52,8 @@ class FollowUps(msgspec.Struct, frozen=True):
         """Commit all due merges and repairs, as far as this device `may_write`."""
         self.trash_lost(now_ms, may_write=may_write)
         self.restore_kept(now_ms)
+        with suppress(StoreError), store_errors():  # the next change tries again
+            self.installer.attribute_covered()
         joined, self.inbox.joined = self.inbox.joined, []
         if may_write:
             with store_errors():

@@ -31,7 +31,7 @@ class PersonalDevices(msgspec.Struct, frozen=True):
 
     @classmethod
     def of(cls, roster: Roster, own: DeviceId) -> Self:
-        """Read them from the personal roster. A removed device removes no other."""
+        """Read the devices of a personal roster. A removed one removes no other."""
         readers = [each for each in roster.members.values() if each.role.may_read]
         present = frozenset(each.device for each in readers if not each.is_removed)
         removed = frozenset(each.device for each in readers) - present

@@ -7,10 +7,14 @@ ids of rows are in the order of arrival. Rows hold no content.
 
 from collections.abc import Iterable, Mapping
 from enum import IntFlag, auto
+from typing import Final
 
 import apsw
+import msgspec
 
 from crdt.store.devices import UNKNOWN_DEVICE
+
+_HEADS_BEFORE: Final = "heads before the checkpoint"
 
 
 class ChangeFlag(IntFlag):
@@ -58,6 +62,21 @@ def delete_seen(connection: apsw.Connection, seen: Mapping[int, int]) -> None:
     connection.executemany(
         "DELETE FROM unseen_change WHERE device = ? AND sequence <= ?", [*seen.items()]
     )
+
+
+def write_heads_before(connection: apsw.Connection, heads: Mapping[int, int]) -> None:
+    """Store each device's last sequence, by its number, when a checkpoint begins."""
+    connection.execute(
+        "INSERT OR REPLACE INTO setting (name, value) VALUES (?, ?)",
+        (_HEADS_BEFORE, msgspec.msgpack.encode(heads)),
+    )
+
+
+def read_heads_before(connection: apsw.Connection) -> dict[int, int]:
+    """Return each device's last sequence from before the latest checkpoint."""
+    query = "SELECT value FROM setting WHERE name = ?"
+    stored = connection.execute(query, (_HEADS_BEFORE,)).get
+    return msgspec.msgpack.decode(stored, type=dict[int, int]) if stored else {}
 
 
 def unattributed(connection: apsw.Connection) -> list[tuple[int, int, int, ChangeFlag]]:

@@ -50,7 +50,7 @@ class InvitationDocument(Confidential, frozen=True):
     member: str = ""
     role: str = ""
     transfer_folder: str = ""
-    """The name of the one that the space's members use, which the joiner should add."""
+    """The name of the space's transfer folder, which the joiner should add."""
 
 
 @route("POST /v1/invitations/read", "Read an invitation", {200: InvitationDocument})

@@ -8,13 +8,13 @@ from crdt.errors import StoreError
 from crdt.graph.commands import PutUnlisted
 from crdt.graph.origin import Origin, origin_of
 from crdt.graph.records import SHARED_STATE_KEY
-from crdt.read_model.past.mentions import Addressee
 from crdt.read_model.past.revert_plan import RevertedChanges
 from crdt.read_model.past.unseen import Mention, UnseenNode, name_of
 from crdt.store.unseen_changes import delete_seen
 from crdt.vectors import MAX_SEQUENCE, VersionVector
 from daemon.api import shapes
 from daemon.api.service import ScopedService, Service
+from daemon.formats.markdown.mentions import MentionFinder
 from daemon.formats.timestamps import format_time
 from daemon.spaces.seen_marks import encode_vector, marking_seen, seen_in
 from fractality_client.unseen import MentionDocument, UnseenChange, UnseenList
@@ -23,7 +23,7 @@ _LINE_CHARACTERS: Final = 200
 
 
 class UnseenChanges:
-    """A view for one request. The personal space has no unseen changes."""
+    """One space's unseen changes, for one request. The personal space has none."""
 
     def __init__(self, service: ScopedService) -> None:
         self._service = service
@@ -38,7 +38,7 @@ class UnseenChanges:
         """The last sequence seen, by the local number of its device."""
 
     async def all(self) -> UnseenList:
-        """Return the list."""
+        """Return the unseen changes of the space, with their position."""
         nodes, position = await self._read()
         return UnseenList([*map(self._document, nodes)], encode_vector(position))
 
@@ -70,7 +70,10 @@ class UnseenChanges:
 
     async def _read(self) -> tuple[list[UnseenNode], VersionVector]:
         """Return the nodes and their position; drop what was seen on another device."""
-        service, person = self._service, Addressee(self._name, self._members.values())
+        service, person = (
+            self._service,
+            MentionFinder(self._name, self._members.values()),
+        )
         nodes, spans = await service.read(lambda e: e.unseen(self.seen, person))
         is_outdated = any(e[0] <= self._mark.get(n, 0) for n, e in spans.items())
         if is_outdated and isinstance(service, Service):

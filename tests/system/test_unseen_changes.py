@@ -85,6 +85,7 @@ def test_a_mention_comes_first_and_a_mark_holds_on_all_own_devices(group):
     ]
     status = vault(ada) / STATUS_NOTE
     wait_until(status.exists)
+    assert status.read_text().startswith("---\npublish: false\n")
     assert "- Ben in [lab/budget](./lab/budget.md)" in status.read_text()
 
     group.replace(cem, "plan", "pen", "map")
@@ -143,6 +144,49 @@ def test_a_revert_keeps_later_edits_and_is_one_step(group):
 
     run(ada, "undo", "--space", group.space, "--yes")
     wait_until(lambda: files_of(cem, "lab") == spoilt)
+
+
+def test_a_revert_never_takes_the_words_of_others(group):
+    """Three members edit two notes apart; in one, Cem then rewrites Ben's words."""
+    ada, ben, cem = group.ada, group.ben, group.cem
+    group.replace(ben, "budget", "Monday", "Friday")
+    group.settle(ada, ben, cem)
+    group.replace(cem, "budget", "Friday", "Sunday")
+    group.settle(ada, ben, cem)
+    edits = {"ada": ("0.5", "0.2"), "ben": ("Monday", "May"), "cem": ("pen", "map")}
+    for each in (ada, ben, cem):
+        each.stop()
+    for each in (ben, cem, ada):
+        group.replace(start(each), "plan", *edits[each.home.name])
+        group.api(each).request("POST", "/v1/sync", {"wait": True})
+        each.stop()
+    group.settle(start(ben), start(cem))
+    group.settle(start(ada), ben, cem)
+    keys = [group.key(ada, name) for name in ("plan", "budget")]
+    wish = {"member": "Ben", "keys": keys, "position": group.unseen(ada)["position"]}
+
+    plan, budget = group.api(ada).request("POST", "/v1/reverts", wish).document["items"]
+
+    group.settle(ada, ben, cem)
+    found = files_of(cem, "lab")
+    expected = text_of("plan").replace("0.5", "0.2").replace("pen", "map")
+    kept = expected.replace("Monday", "May")
+    assert found["plan.md"] == (kept if plan["effect"] == "keep" else expected)
+    assert budget["conflict"]
+    assert {"Sunday.", "Monday."} <= {*found["budget.md"].split()}
+    listed = group.api(cem).get("/v1/conflicts")["items"]
+    assert [each["path"] for each in listed] == ["budget.md"]
+
+
+def test_a_new_computer_of_a_member_starts_with_nothing_unseen(group):
+    """Its first computer keeps its list."""
+    group.replace(group.ben, "plan", "0.5", "0.2")
+    group.settle(group.ada, group.ben, group.cem)
+    laptop = group.house.further(group.ada, "laptop")
+    wait_until(lambda: len(laptop.api.get("/v1/spaces")["items"]) == 2)
+    wait_equal(*map(group.api, (group.ada, laptop)))
+
+    assert (len(group.rows(group.ada)), group.rows(laptop)) == (1, [])
 
 
 def test_a_restored_version_is_a_change_by_its_restorer(group):

@@ -273,7 +273,7 @@ class VectorSearch(StoreReader):
         *,
         without: str = "",
     ) -> list[RelatedNode]:
-        """Return the nodes nearest to a note of any graph; those without text last.
+        """Return the nodes closest in meaning to a note's vector, empty nodes last.
 
         The result is empty if the note was embedded by another model.
         """

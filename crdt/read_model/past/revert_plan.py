@@ -42,17 +42,17 @@ class RevertedChanges(msgspec.Struct, frozen=True):
 
 
 class NodeRevert(msgspec.Struct, frozen=True):
-    """What reverting does to a node."""
+    """The fields and texts to write, to revert a member's changes of one node."""
 
     effect: UndoEffect
     steps: Sequence[FormerNode]
     """The values to write, in this order."""
     text: str
-    """The text afterwards."""
+    """The node's text after the revert."""
 
     @property
     def fields(self) -> FieldsBefore | None:
-        """The fields afterwards."""
+        """The node's fields after the revert."""
         return self.steps[0].fields
 
     @property
@@ -65,7 +65,7 @@ class NodeRevert(msgspec.Struct, frozen=True):
 def plan_revert(
     graph: PresentGraph, number: int, changes: RevertedChanges
 ) -> NodeRevert | None:
-    """Return what reverting does; None if nothing can go without others' edits."""
+    """Plan a node's revert; None if it would change nothing, or undo others' edits."""
     node, store = graph.node(number), graph.connection
     if node is None or node.type == TOPIC_TYPE:
         return None  # the place of a topic depends on edges

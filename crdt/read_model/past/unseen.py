@@ -7,7 +7,7 @@ So a change that was taken back is not listed, nor a note that came and went.
 import json
 from collections.abc import Callable, Iterator, Mapping
 from itertools import pairwise
-from typing import Any, Final, Literal
+from typing import Any, Final, Literal, Protocol
 
 import apsw
 import msgspec
@@ -21,7 +21,6 @@ from crdt.graph.origin import (
     shown_metadata,
 )
 from crdt.graph.records import LINKED_TYPES, Node, is_same
-from crdt.read_model.past.mentions import Addressee, MentionKind
 from crdt.read_model.past.node_past import FieldsBefore, changes_since, fields_of
 from crdt.read_model.rows import read_node
 from crdt.store.bodies import load_text
@@ -29,6 +28,7 @@ from crdt.store.erasures import all_pending, read_pending
 from crdt.store.unseen_changes import ChangeFlag
 
 type ChangeKind = Literal["new", "edited", "renamed", "deleted"]
+type MentionKind = Literal["mention", "reply"]
 
 IS_UNSEEN: Final = "device > 0 AND sequence > ifnull(:seen ->> ('$.' || device), 0)"
 """SQL condition for rows of `unseen_change`; `:seen` is JSON of sequences by device."""
@@ -60,6 +60,17 @@ class _Arrivals(msgspec.Struct, frozen=True):
     first_step: int
 
 
+class Addressee(Protocol):
+    """The member for whom unseen changes are listed."""
+
+    @property
+    def name(self) -> str:
+        """The member's name in the space."""
+
+    def lines_in(self, text: str) -> Mapping[str, MentionKind]:
+        """Return the lines of a note that mention the member, or reply to them."""
+
+
 class Mention(msgspec.Struct, frozen=True):
     """A line that another member added, and that addresses the person."""
 
@@ -69,18 +80,18 @@ class Mention(msgspec.Struct, frozen=True):
 
 
 class UnseenNode(msgspec.Struct, frozen=True):
-    """A node that differs from what the person last saw."""
+    """A shared node with unseen changes, and the kind and authors of those."""
 
     node: Node
     kind: ChangeKind
     devices: list[int]
-    """The local numbers of the devices that changed it."""
+    """The local numbers of the devices that changed the node."""
     is_certain: bool
-    """If not, only one of `devices` may have changed it."""
+    """If false, only some of `devices` may be authors of the change."""
     time_ms: int
-    """When its last change arrived."""
+    """When the node's last change arrived."""
     former: FieldsBefore | None
-    """Its fields as last seen; None if it is new."""
+    """The node's fields at the seen mark; None if the node is new."""
     mention: Mention | None
 
 

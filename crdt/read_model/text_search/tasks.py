@@ -35,7 +35,7 @@ class Task(msgspec.Struct, frozen=True):
 
     id: str
     line: int
-    """From 1."""
+    """The number of the task's first line, from 1."""
     text: str
     """Its Markdown, without the checkbox and its children."""
     is_done: bool

@@ -83,7 +83,7 @@ class StagedPast(msgspec.Struct, eq=False):
     """Local number of the device that makes the next changes."""
     now_ms: int
     sequence: int = 0
-    """That of the envelope with the next changes; 0 if they do not count as unseen."""
+    """The sequence of the envelope being staged; 0 if its changes are never unseen."""
     _steps: list[_Step] = []
 
     def begin(self, request: bytes | None = None) -> None:

@@ -50,7 +50,7 @@ class RelatedNote(msgspec.Struct, frozen=True):
     space: str
     """The id of its space."""
     personal: bool
-    """Whether that is the personal space."""
+    """Whether the note is in the personal space."""
     member: str | None
     """The member who changed a shared note last."""
     link: str | None

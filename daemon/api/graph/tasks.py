@@ -81,7 +81,7 @@ class TaskChange(shapes.Request, frozen=True):
     """The new state of a task."""
 
     id: Annotated[str, msgspec.Meta(max_length=64)]
-    """From `GET /v1/tasks`."""
+    """The task's id, from `GET /v1/tasks`."""
     done: bool
 
 

@@ -1,4 +1,4 @@
-"""Routes for what other members changed in a shared space since the person looked."""
+"""Routes that list a shared space's unseen changes, mark them seen, or revert them."""
 
 from http import HTTPStatus
 from typing import Annotated, Literal
@@ -26,35 +26,35 @@ class SeenContent(shapes.Request, frozen=True):
     """The changes that the person has seen."""
 
     position: str
-    """That of the list which they saw."""
+    """The `position` of the list of unseen changes that the person has read."""
 
 
 class RevertContent(shapes.Request, frozen=True):
     """Which unseen changes to revert."""
 
     member: str
-    """The name of the member who made them."""
+    """The name of the member who made the changes."""
     keys: Annotated[list[str], msgspec.Meta(min_length=1, max_length=2000)]
     position: str
-    """That of the list from which they were chosen. Later changes stay."""
+    """The `position` of the list in which the keys were chosen. Later changes stay."""
     dry_run: bool = False
     """Only say what would be done."""
 
 
 class RevertedNode(msgspec.Struct, frozen=True):
-    """What reverting does to a node."""
+    """The effect that reverting a member's changes has on one node."""
 
     key: str
     effect: Literal["remove", "restore", "change", "keep"]
     """`keep`: the member's changes cannot go without other people's, or are gone."""
     text: TextExcerpt | None = None
-    """What is removed from the text and added to it, at most 80 characters of each."""
+    """The first 80 characters that the revert removes from the body, and adds."""
     conflict: bool = False
     """Whether a later edit changed the same words. Then both versions are kept."""
 
 
 class RevertList(msgspec.Struct, frozen=True):
-    """What reverting does, in the order of the request's keys."""
+    """The effects of a revert on its nodes, in the order of the request's keys."""
 
     items: list[RevertedNode]
 

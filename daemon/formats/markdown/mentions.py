@@ -1,18 +1,17 @@
 """Finds the lines that address a member: mentions, and replies to comments."""
 
 import re
-from collections.abc import Collection
-from typing import Final, Literal
+from collections.abc import Collection, Iterator
+from typing import Final
 
-type MentionKind = Literal["mention", "reply"]
+from crdt.read_model.past.unseen import MentionKind
+from daemon.formats.markdown.comment_callouts import COMMENT_TYPE, comment_lines
 
-_COMMENT: Final = re.compile(r"[\s>]*>\s*\[!comment\]", re.IGNORECASE)
-_QUOTED: Final = re.compile(r"\s*>")
 _ITEM: Final = re.compile(r"[\s>]*[-*+]\s+(?:\*\*(?P<name>.+?)\*\*)?")
 
 
-class Addressee:
-    """One member, whose name can be the beginning of another member's."""
+class MentionFinder:
+    """Finds one member's mentions. Another member's name may begin with theirs."""
 
     def __init__(self, name: str, members: Collection[str]) -> None:
         self.name: Final = name
@@ -27,20 +26,28 @@ class Addressee:
         found: dict[str, MentionKind] = {}
         if "@" not in text and "[!" not in text:
             return found
-        is_comment = has_spoken = False
-        for line in text.splitlines():
-            if _COMMENT.match(line):
-                is_comment, has_spoken = True, False
-            elif not _QUOTED.match(line):
-                is_comment = False
-            elif is_comment and (item := _ITEM.match(line)):
+        lines = text.splitlines()
+        replies = {
+            at for each in comment_lines(lines, ()) for at in self._replies(lines, each)
+        }
+        for at, line in enumerate(lines):
+            if at in replies:
+                found[line.strip()] = "reply"
+            elif self._folded in map(str.casefold, self._mention.findall(_plain(line))):
+                found[line.strip()] = "mention"
+        return found
+
+    def _replies(self, lines: list[str], comment: range) -> Iterator[int]:
+        """Yield the numbers of a comment's items that follow one by the member."""
+        has_spoken = False
+        for at in comment[1:]:
+            if re.search(COMMENT_TYPE, lines[at]):  # typed without an empty line above
+                has_spoken = False
+            elif item := _ITEM.match(lines[at]):
                 if _plain(item["name"] or "").casefold() == self._folded:
                     has_spoken = True
                 elif has_spoken:
-                    found[line.strip()] = "reply"
-            if self._folded in map(str.casefold, self._mention.findall(_plain(line))):
-                found.setdefault(line.strip(), "mention")
-        return found
+                    yield at
 
 
 def _plain(markdown: str) -> str:

@@ -1,4 +1,4 @@
-"""Prints what other members changed in shared spaces since the person last looked."""
+"""Prints the unseen changes of shared spaces, for `fractality log --new`."""
 
 from datetime import UTC, datetime
 from typing import Final

@@ -1,4 +1,4 @@
-"""Reads for the matcher what a cycle has not scanned: texts, and other folders."""
+"""Reads note texts and other spaces' folders from the disk, as the matcher asks."""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
