@@ -12,6 +12,7 @@ from typing import Any, Final, Literal, Protocol
 import apsw
 import msgspec
 
+from crdt.graph.mentions import MentionKind
 from crdt.graph.origin import (
     PROGRAM,
     became,
@@ -28,7 +29,6 @@ from crdt.store.erasures import all_pending, read_pending
 from crdt.store.unseen_changes import ChangeFlag
 
 type ChangeKind = Literal["new", "edited", "renamed", "deleted"]
-type MentionKind = Literal["mention", "reply"]
 
 IS_UNSEEN: Final = "device > 0 AND sequence > ifnull(:seen ->> ('$.' || device), 0)"
 """SQL condition for rows of `unseen_change`; `:seen` is JSON of sequences by device."""

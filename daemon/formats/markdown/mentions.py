@@ -4,7 +4,7 @@ import re
 from collections.abc import Collection, Iterator
 from typing import Final
 
-from crdt.read_model.past.unseen import MentionKind
+from crdt.graph.mentions import MentionKind
 from daemon.formats.markdown.comment_callouts import COMMENT_TYPE, comment_lines
 
 _ITEM: Final = re.compile(r"[\s>]*[-*+]\s+(?:\*\*(?P<name>.+?)\*\*)?")
