@@ -448,7 +448,7 @@ def as_returned(before: Metadata) -> Metadata:
 def as_separate(before: Metadata) -> Metadata:
     """Return the metadata that take a node out of the records of its moves."""
     cleared = dict.fromkeys(before.keys() & {MOVED, FORWARDED, ERASURE_UNDONE}, "")
-    return {**cleared, _RETURNS: _returns(before) + 1}
+    return {**cleared, _RETURNS: return_count(before) + 1}
 
 
 def incarnations(node: Node) -> tuple[str, ...]:
@@ -457,10 +457,11 @@ def incarnations(node: Node) -> tuple[str, ...]:
     A note that several devices created has one for each.
     """
     makers = sorted(_makers(node.metadata)) or [""]
-    return tuple(item_tag(f"{each} {_returns(node.metadata)}") for each in makers)
+    return tuple(item_tag(f"{each} {return_count(node.metadata)}") for each in makers)
 
 
-def _returns(metadata: Metadata) -> int:
+def return_count(metadata: Metadata) -> int:
+    """Return how often a node has come back from another space."""
     count = metadata.get(_RETURNS)
     return count % _MOST_RETURNS if isinstance(count, int) else 0
 

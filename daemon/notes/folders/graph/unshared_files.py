@@ -37,6 +37,7 @@ from crdt.graph.origin import (
     is_erased,
     item_in,
     item_tag,
+    return_count,
     with_former_items,
 )
 from crdt.graph.records import Node
@@ -74,6 +75,7 @@ from daemon.notes.folders.note_paths import item_at
 from daemon.notes.folders.notes_disk import NotesDisk
 
 _MAX_OUTDATED: Final = 1_000
+_MAX_RETURNS: Final = 4
 
 
 class UnsharedFolder(msgspec.Struct, frozen=True):
@@ -114,11 +116,24 @@ def _outdated_versions(replica: Replica, node: Node) -> Iterator[str]:
         digests = [*map(content_digest, contents)]
     else:
         return
-    yield from (_outdated_tag(node.key, each) for each in digests)
+    # The other computer may not have heard of the last returns yet.
+    for returns in range(return_count(node.metadata), -1, -1)[:_MAX_RETURNS]:
+        yield from (_outdated_tag(node.key, returns, each) for each in digests)
 
 
-def _outdated_tag(key: NodeKey, digest: bytes | str) -> str:
-    return item_tag(key + version_tag(digest))
+def _outdated_tag(key: NodeKey, returns: int, digest: bytes | str) -> str:
+    return item_tag(f"{key}{version_tag(digest)}{returns or ''}")
+
+
+def _outdated_nodes(
+    replica: Replica, baseline: Sequence[BaselineEntry], outdated: Collection[str]
+) -> set[NodeKey]:
+    """Return the nodes with `outdated` files, except those that have returned since."""
+    nodes = ((each, any_node(replica, each.node)) for each in baseline)
+    counted = ((e, return_count(node.metadata) if node else 0) for e, node in nodes)
+    return {
+        e.node for e, n in counted if _outdated_tag(e.node, n, e.digest) in outdated
+    }
 
 
 def take_over(
@@ -137,9 +152,10 @@ def take_over(
     entries = {f"{folder.path}/{e.path}": e for e in baseline if e.file != IGNORED}
     vault.forget_below(folder.path)
     heirs = vault.read(partial(personal_heirs, source=vault.source, folder=folder))
+    find = partial(_outdated_nodes, baseline=baseline, outdated={*(outdated or ())})
+    deleted = folder.in_owner(find) if outdated else set()
     for path, entry in [*entries.items()]:
-        is_outdated = _outdated_tag(entry.node, entry.digest) in (outdated or ())
-        if is_outdated and entry.node not in heirs:
+        if entry.node in deleted and entry.node not in heirs:
             with suppress(NoteChangedError):
                 disk.remove(path, entry.digest if is_note(path) else entry.file)
                 del entries[path]
