@@ -39,6 +39,7 @@ from crdt.roster.statement_kinds import (
     ExtendCut,
     Grant,
     Remove,
+    RemoveByEscrow,
     RemoveByPhrase,
     RemoveWithConsent,
     Rename,
@@ -126,9 +127,10 @@ def remove_by_phrase(
     *,
     cut: ChainHead,
     new_epoch_secret: bytes,
-    person: SigningKey,
+    signer: SigningKey,
 ) -> tuple[bytes, SpaceKeys]:
-    """Like `remove`, signed by the `person` too.
+    """Like `remove`, signed by `signer` too: the key of the space's recovery phrase, or
+    that of `device` from its escrow.
 
     If this device is removed itself, the statement is concurrent with that removal. So
     it makes it void, if `device` is its author.
@@ -136,8 +138,11 @@ def remove_by_phrase(
     past, new = _while_member(roster, identity.device), epoch_key(new_epoch_secret)
     body = _removal(past, keys, device, cut, new)
     message = removal_message(keys.space, identity.public_key, _parents(past), body)
-    signature = person.sign(Domain.PHRASE_REMOVAL, message)
-    body = RemoveByPhrase(**asdict(body), person_signature=signature)
+    signature = signer.sign(Domain.PHRASE_REMOVAL, message)
+    if device_id(signer.public_key) == device:
+        body = RemoveByEscrow(**asdict(body), device_signature=signature)
+    else:
+        body = RemoveByPhrase(**asdict(body), person_signature=signature)
     return make_statement(past, identity, body), _with_epoch(keys, new)
 
 

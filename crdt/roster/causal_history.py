@@ -16,6 +16,7 @@ Rules of conflict resolution:
 3. If concurrent invitations bring more persons into a circle than it can have, the most
    junior ones are outside while there is no room.
 4. A removal that is signed with the recovery phrase is void only by another such one.
+   One that is signed with an escrowed key is the last of a cycle to become void.
 """
 
 from collections import defaultdict
@@ -46,6 +47,7 @@ from crdt.roster.statement_kinds import (
     FoundCircle,
     Leave,
     Remove,
+    RemoveByEscrow,
     RemoveByPhrase,
     Rotate,
 )
@@ -271,6 +273,7 @@ class CausalHistory(msgspec.Struct):
         removals = sorted(
             bits(self.removals & among),
             key=lambda place: (
+                not isinstance(self.statements[place].body, RemoveByEscrow),
                 self.seniority(self.statements[place].author, among),
                 place,
             ),
@@ -346,7 +349,7 @@ class CausalHistory(msgspec.Struct):
         must be in effect for the statement to count.
         """
         statement = self.statements[place]
-        if isinstance(statement.body, Enrol | Leave | RemoveByPhrase):
+        if isinstance(statement.body, Enrol | Leave | RemoveByPhrase | RemoveByEscrow):
             return NOTHING  # they count even if the author's addition becomes void
         return self.additions[statement.author] & self.past[place]
 

@@ -27,6 +27,7 @@ from crdt.roster.statement_kinds import (
     Grant,
     Leave,
     Remove,
+    RemoveByEscrow,
     RemoveByPhrase,
     RemoveDevices,
     RemoveWithConsent,
@@ -91,7 +92,7 @@ def judge_in_circle(
 def _is_for_space(body: StatementBody) -> bool:
     """Whether a statement has a part that only those of spaces have."""
     match body:
-        case RemoveByPhrase() | RemoveWithConsent():
+        case RemoveByPhrase() | RemoveByEscrow() | RemoveWithConsent():
             return True
         case Add(name=name) | Rename(name=name):
             return isinstance(name, SealedName)

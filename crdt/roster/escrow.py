@@ -9,7 +9,7 @@ import msgspec
 
 from crdt.decoding import Bytes16, Bytes32, read_msgpack
 from crdt.errors import MalformedError
-from crdt.keys.crypto import open_sealed, seal_to
+from crdt.keys.crypto import KEY_BYTES, SigningKey, open_sealed, seal_to
 from crdt.keys.identity import Identity, new_paired_identity
 from crdt.keys.space_keys import SpaceKeys
 from crdt.roster.member_devices import MemberDevices, with_device
@@ -25,6 +25,7 @@ from crdt.roster.statement_kinds import Enrol, Role
 from fractality_client.confidential import Confidential
 
 _INFO: Final = b"fractality/1 space access\0"
+_KEY_INFO: Final = b"fractality/1 signing key\0"
 
 
 class SpaceAccess(Confidential, frozen=True, array_like=True):
@@ -64,6 +65,19 @@ def unseal_access(sealed: bytes, space: bytes, hpke_seed: bytes) -> SpaceAccess:
     if access.keys.space != space:
         raise MalformedError(_UNREADABLE)
     return access
+
+
+def seal_signing_key(identity: Identity, space: bytes, hpke_key: bytes) -> bytes:
+    """Encrypt a device's signing key in a space to its person's recovery key."""
+    return seal_to(hpke_key, _KEY_INFO + space, identity.signing_seed)
+
+
+def unseal_signing_key(sealed: bytes, space: bytes, hpke_seed: bytes) -> SigningKey:
+    """Decrypt a device's signing key in a space, or raise a `PeerError`."""
+    seed = open_sealed(hpke_seed, _KEY_INFO + space, sealed)
+    if len(seed) != KEY_BYTES:
+        raise MalformedError(_UNREADABLE)
+    return SigningKey(seed)
 
 
 def sponsoring(sponsor: Membership, new: Identity) -> Membership:

@@ -119,7 +119,7 @@ class MemberDevices:
     @cached_property
     def unwanted(self) -> set[DeviceId]:
         """The devices to remove, or not to add."""
-        found = set(self._disputed)
+        found = self._disputed - self.roster.reinstated
         for author in filter(self.is_present, [*self.requests]):
             requests = self.requests[author]
             kept = {author, *(e.device for e in requests if e.kind is RequestKind.KEEP)}

@@ -22,16 +22,16 @@ from crdt.keys.identity import Identity
 from crdt.keys.space_keys import SpaceKeys
 from crdt.roster.authoring import enrol, extend_cut, found_space
 from crdt.roster.roster import Roster
-from crdt.roster.rules import CircleAnchor, SpaceAnchor
+from crdt.roster.rules import SpaceAnchor
 from crdt.roster.statement import (
     Statement,
     decode_statement,
-    is_signed_by_phrase,
+    is_countersigned,
     read_statement,
     statement_hash,
     verify_statement,
 )
-from crdt.roster.statement_kinds import Remove, RemoveByPhrase
+from crdt.roster.statement_kinds import Remove, RemoveByEscrow, RemoveByPhrase
 from crdt.vectors import ChainHead
 
 MAX_WAITING: Final = 512
@@ -253,27 +253,38 @@ def heard_from(
 
 
 def outranking(roster: Roster, encoded: Sequence[bytes]) -> list[bytes]:
-    """Return the new removals that are signed with the recovery phrase, with their new
-    ancestors. These are accepted even from a removed device.
+    """Return the new removals that needed a recovery phrase, with their new ancestors.
+    These are accepted even from a removed device.
 
     `encoded` must be in causal order. A forged signature ends the check.
     """
-    anchor, found, needed = roster.anchor, list[bytes](), set[bytes]()
+    found, needed = list[bytes](), set[bytes]()
     with suppress(PeerError):
         for each in reversed(encoded):
             if statement_hash(each) in roster.hashes:
                 continue
             statement = read_statement(each)
             if statement.hash not in needed:
-                if not isinstance(statement.body, RemoveByPhrase):
+                if (key := _outranking_key(roster, statement)) is None:
                     continue
-                if isinstance(anchor, CircleAnchor) or not is_signed_by_phrase(
-                    statement, anchor.person_public_key
-                ):
+                if not is_countersigned(statement, key):
                     break
             needed.update(statement.parents)
             found.append(each)
     return found[::-1]
+
+
+def _outranking_key(roster: Roster, statement: Statement) -> bytes | None:
+    """Return the key whose signature gets a removed device's statement accepted."""
+    match statement.body, roster.anchor:
+        case RemoveByPhrase(), SpaceAnchor(person_public_key=key):
+            return key
+        case RemoveByEscrow(device=device), SpaceAnchor():
+            remover = DeviceId(device)
+            is_heard = roster.may_return(statement.author, remover)
+            return roster.members[remover].public_key if is_heard else None
+        case _:
+            return None
 
 
 def ignored_removals(

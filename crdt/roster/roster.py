@@ -34,7 +34,14 @@ from crdt.roster.rules import (
     readers,
 )
 from crdt.roster.statement import Statement, decode_statement
-from crdt.roster.statement_kinds import Add, Grant, Remove, RemoveByPhrase, Role
+from crdt.roster.statement_kinds import (
+    Add,
+    Grant,
+    Remove,
+    RemoveByEscrow,
+    RemoveByPhrase,
+    Role,
+)
 from crdt.vectors import VersionVector
 
 __all__ = [
@@ -243,9 +250,24 @@ class Roster:
 
     @property
     def removals_by_phrase(self) -> list[Statement]:
-        """The removals that are signed with the recovery phrase, also void ones."""
+        """The removals that needed a recovery phrase, also void ones."""
         removals = self._history.pick(self._history.removals)
-        return [each for each in removals if isinstance(each.body, RemoveByPhrase)]
+        kinds = RemoveByPhrase, RemoveByEscrow
+        return [each for each in removals if isinstance(each.body, kinds)]
+
+    def may_return(self, device: DeviceId, remover: DeviceId) -> bool:
+        """Whether to accept a removed device's `RemoveByEscrow` of its `remover`.
+
+        Their person must still be a member. Otherwise somebody whom an admin has
+        removed would come back by a backdated removal of an own device.
+        """
+        heirs = (
+            each.author
+            for each in self.removals_by_phrase
+            if isinstance(each.body, Remove) and each.body.device == remover
+        )
+        is_member = not {remover, *heirs}.isdisjoint(self.ranked)
+        return is_member and self.removers(device) == [remover]
 
     @property
     def reinstated(self) -> set[DeviceId]:

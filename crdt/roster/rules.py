@@ -17,7 +17,7 @@ from msgspec.structs import replace
 from crdt.ids import CircleId, DeviceId, SpaceId
 from crdt.keys.crypto import Domain, client_id, device_id, is_signature
 from crdt.keys.device_names import SealedName
-from crdt.roster.statement import Statement, is_signed_by_phrase
+from crdt.roster.statement import Statement, is_countersigned
 from crdt.roster.statement_kinds import (
     MAX_RECIPIENTS,
     Add,
@@ -28,6 +28,7 @@ from crdt.roster.statement_kinds import (
     Grant,
     Leave,
     Remove,
+    RemoveByEscrow,
     RemoveByPhrase,
     RemoveDevices,
     RemoveWithConsent,
@@ -219,8 +220,13 @@ def _has_authority(anchor: SpaceAnchor, statement: Statement, members: Members) 
     author = members[statement.author]
     match statement.body:
         case RemoveByPhrase():
-            is_signed = is_signed_by_phrase(statement, anchor.person_public_key)
+            is_signed = is_countersigned(statement, anchor.person_public_key)
             return author.may_read and is_signed
+        case RemoveByEscrow(device=device):
+            target = members.get(DeviceId(device))
+            return author.may_read and (
+                target is not None and is_countersigned(statement, target.public_key)
+            )
         case RemoveWithConsent(device=device, consent=consent):
             target = members.get(DeviceId(device))
             return author.may_read and (
@@ -408,7 +414,8 @@ def _judge_removal(
 ) -> StatementFault | None:
     target = members.get(DeviceId(body.device))
     # The phrase can confirm a removal that others have not accepted.
-    if target is None or (target.is_removed and not isinstance(body, RemoveByPhrase)):
+    may_confirm = isinstance(body, RemoveByPhrase | RemoveByEscrow)
+    if target is None or (target.is_removed and not may_confirm):
         return StatementFault.UNKNOWN_DEVICE
     if target.device == author.device:
         return StatementFault.ITSELF

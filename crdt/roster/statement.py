@@ -33,6 +33,7 @@ from crdt.roster.statement_kinds import (
     FoundCircle,
     Grant,
     Remove,
+    RemoveByEscrow,
     RemoveByPhrase,
     RemoveDevices,
     Rename,
@@ -100,22 +101,24 @@ def consent_message(space: SpaceId, public_key: bytes, hpke_key: bytes) -> bytes
 def removal_message(
     space: SpaceId, author_key: bytes, parents: Iterable[bytes], body: Remove
 ) -> bytes:
-    """Return what a person signs in a `RemoveByPhrase`: all its other parts."""
+    """Return the signed parts of a `RemoveByPhrase` or `RemoveByEscrow`."""
     removal = Remove(body.device, body.cut_sequence, body.cut_hash, body.epoch)
     return msgspec.msgpack.encode((space, author_key, sorted(parents), removal))
 
 
-def is_signed_by_phrase(statement: Statement, person_public_key: bytes) -> bool:
-    """Whether a statement is a removal that this person has signed."""
-    body = statement.body
-    if not isinstance(body, RemoveByPhrase):
-        return False
-    signed = removal_message(
-        statement.space, statement.author_key, statement.parents, body
-    )
-    return is_signature(
-        Domain.PHRASE_REMOVAL, person_public_key, body.person_signature, signed
-    )
+def is_countersigned(statement: Statement, public_key: bytes) -> bool:
+    """Whether a statement is a removal with a second signature, by this key."""
+    match body := statement.body:
+        case (
+            RemoveByPhrase(person_signature=signature)
+            | RemoveByEscrow(device_signature=signature)
+        ):
+            signed = removal_message(
+                statement.space, statement.author_key, statement.parents, body
+            )
+            return is_signature(Domain.PHRASE_REMOVAL, public_key, signature, signed)
+        case _:
+            return False
 
 
 def removal_consent(identity: Identity, space: SpaceId) -> bytes:

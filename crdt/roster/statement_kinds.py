@@ -140,6 +140,17 @@ class RemoveWithConsent(Remove, frozen=True, tag=15):
     other devices of its person."""
 
 
+class RemoveByEscrow(Remove, frozen=True, tag=17):
+    """As `Remove`; in a cycle of removals, all other kinds become void before it.
+
+    In a shared space it stands for a `RemoveByPhrase` of the member whose device goes.
+    """
+
+    device_signature: Bytes64
+    """Of `removal_message`, by the removed device's key. Apart from that device, only
+    its person's recovery phrase gives the key."""
+
+
 class Rotate(
     msgspec.Struct, frozen=True, array_like=True, forbid_unknown_fields=True, tag=3
 ):
@@ -260,6 +271,7 @@ type StatementBody = (
     | Remove
     | RemoveByPhrase
     | RemoveWithConsent
+    | RemoveByEscrow
     | Rotate
     | Grant
     | ExtendCut

@@ -19,6 +19,8 @@ class LocalSpace(msgspec.Struct, omit_defaults=True):
 
     devices: set[tuple[DeviceId, DeviceId]] = set()
     """Each (personal device, its id in the space) ever seen in a membership record."""
+    sealed_keys: dict[DeviceId, bytes] = {}
+    """The first `sealed_key` seen of each such id. It outlives the record."""
     choice: Literal["follow", "out"] | None = None
     spreads: bool = False
     """Whether the person's other devices join unasked."""

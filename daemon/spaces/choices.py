@@ -53,19 +53,6 @@ async def choose_to_follow(
         local.choice, local.seed = "follow", None
 
 
-async def regain_spaces(person: PersonSpaces, words: str) -> None:
-    """Join again the spaces from which another of the person's devices removed this
-    one. There, this device then removes the revoked ones.
-    """
-    seed = person_keys(parse_phrase(words)).recovery_seed
-    for space in [*person.spaces.opened]:
-        own = {each for _, each in person.state.of(space.space).devices}
-        removers = space.mesh.view.holding.roster.removers(space.identity.device)
-        if own.intersection(removers):
-            with suppress(ConflictError, NotFoundError):  # its status says what to do
-                await recover_space(person, space.space, seed)
-
-
 async def leave_space(person: PersonSpaces, space_id: str) -> None:
     """Delete this device's copy of a space, and do not rejoin it automatically."""
     held = await person.spaces.find(space_id)

@@ -17,7 +17,13 @@ from crdt.errors import InvalidError
 from crdt.ids import DeviceId, parse_id
 from crdt.keys.crypto import KEY_BYTES
 from crdt.keys.identity import DEVICE_RANDOMNESS_BYTES, new_paired_identity
-from crdt.roster.escrow import SpaceAccess, recovery_key_of, seal_access, unseal_access
+from crdt.roster.escrow import (
+    SpaceAccess,
+    recovery_key_of,
+    seal_access,
+    seal_signing_key,
+    unseal_access,
+)
 from crdt.roster.member_names import name_of_device
 from crdt.roster.member_requests import (
     MemberRequest,
@@ -176,6 +182,8 @@ async def publish_record(person: PersonSpaces, space: RunningSpace) -> None:
             if tag == before.escrow_tag
             else _escrow(person, space),
             escrow_tag=tag,
+            sealed_key=local.sealed_keys.get(record.device)
+            or _sealed_key(person, space),
             welcomes={
                 each.device: before.welcomes.get(each.device)
                 or _sealed(access_to(space), applicant_of(each.key).hpke_key)
@@ -209,6 +217,12 @@ def _escrow(person: PersonSpaces, space: RunningSpace) -> bytes:
     if key is None or used > _MAX_ESCROWS_BYTES:
         return b""
     return _sealed(replace(access_to(space), identity=space.identity), key)
+
+
+def _sealed_key(person: PersonSpaces, space: RunningSpace) -> bytes:
+    key = recovery_key_of(person.roster)
+    identity, space_id = space.identity, space.mesh.view.keys.space
+    return b"" if key is None else seal_signing_key(identity, space_id, key)
 
 
 def _sealed(access: SpaceAccess, hpke_key: bytes) -> bytes:

@@ -55,7 +55,10 @@ class PersonSpaces:
         if self.state.spaces or self.records:
             self.state.note_devices(self.roster)
         for space, records in self.records.items():
-            self.state.of(space).devices |= {(d, e.device) for d, e in records.items()}
+            local = self.state.of(space)
+            local.devices |= {(d, e.device) for d, e in records.items()}
+            keys = {e.device: e.sealed_key for e in records.values() if e.sealed_key}
+            local.sealed_keys = keys | local.sealed_keys
 
     async def save(self) -> None:
         """Store this device's state of the shared spaces, if it has changed."""

@@ -20,7 +20,7 @@ from crdt.ids import (
     format_id,
     parse_id,
 )
-from crdt.keys.crypto import Domain, device_id, verify_signature
+from crdt.keys.crypto import SEALED_KEY_BYTES, Domain, device_id, verify_signature
 from crdt.keys.identity import Identity
 from crdt.roster.member_requests import (
     applicant_of,
@@ -57,6 +57,8 @@ class DeviceRecord(msgspec.Struct, frozen=True, omit_defaults=True):
     escrow: bytes = b""
     escrow_tag: bytes = b""
     """A hash of the contacts in `escrow`, to detect when it must be renewed."""
+    sealed_key: Annotated[bytes, msgspec.Meta(max_length=SEALED_KEY_BYTES)] = b""
+    """The device's signing key in the space, sealed to the person's recovery key."""
     welcomes: dict[DeviceId, bytes] = {}
     """The sealed `SpaceAccess` for each added device that has not joined yet."""
 

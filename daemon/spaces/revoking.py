@@ -1,14 +1,26 @@
 """Removes a device from a shared space once it is removed from the personal one."""
 
 from collections.abc import Iterator
+from contextlib import suppress
 from typing import Final
 
+from crdt.errors import ConflictError, NotFoundError, PeerError
 from crdt.ids import DeviceId
+from crdt.keys.crypto import person_keys
+from crdt.keys.phrase import parse_phrase
+from crdt.roster.escrow import unseal_signing_key
 from crdt.roster.member_requests import MemberRequest, RequestKind
 from crdt.roster.rules import is_removal_consent
-from daemon.spaces.open_space import RunningSpace, ask_admins, has_caught_up, is_admin
+from daemon.spaces.open_space import (
+    RunningSpace,
+    ask_admins,
+    has_caught_up,
+    is_admin,
+    is_admitted,
+)
 from daemon.spaces.person import PersonSpaces
 from daemon.spaces.records import device_field
+from daemon.spaces.recovering import recover_space
 from daemon.spaces.roles import remove_present
 from daemon.sync.devices.status_messages import WAITS_FOR_ADMIN
 from daemon.system.attention import Attention
@@ -41,13 +53,48 @@ async def remove_revoked(person: PersonSpaces, space: RunningSpace) -> None:
         kept = sorted(_kept(person, space) - {space.identity.device})
         requests = [MemberRequest(RequestKind.KEEP, each) for each in kept]
         requests += (MemberRequest(RequestKind.REVOKE, each) for _, each in remaining)
-        await ask_admins(space, requests if is_informed else ())
+        # Before the request: no recovery phrase of a member undoes an admin's removal.
         consents = _removal_consents(person, space)
         await remove_present(space, consents.keys(), consents)
+        await ask_admins(space, requests if is_informed else ())
     # Devices that are not in the space learn by this that nothing is pending.
     revoked = {*filter(person.is_revoked, person.records.get(space.space, ()))}
     if done := revoked - _still_in(person, space):
         await person.write({device_field(space.space, each): None for each in done})
+
+
+async def outrank_revoked(person: PersonSpaces, revoked: DeviceId, words: str) -> None:
+    """Repeat the removal of a personal device in the shared spaces, with the phrase.
+
+    That undoes its removal of this device. Where another own device is the remover, or
+    an admin is one too, this device joins anew by an escrow.
+    """
+    seed = person_keys(parse_phrase(words)).recovery_seed
+    for space in [*person.spaces.opened]:
+        own = person.state.of(space.space).devices
+        for device in sorted(each for personal, each in own if personal == revoked):
+            with suppress(PeerError, ConflictError):  # its status says what to do
+                await _outrank(person, space, device, seed)
+        removers = space.mesh.view.holding.roster.removers(space.identity.device)
+        if any(each in removers for _, each in own):
+            with suppress(ConflictError, NotFoundError):  # as above
+                await recover_space(person, space.space, seed)
+
+
+async def _outrank(
+    person: PersonSpaces, space: RunningSpace, device: DeviceId, seed: bytes
+) -> None:
+    view = space.mesh.view
+    roster, sealed = view.holding.roster, person.state.of(space.space).sealed_keys
+    # While both are members, `remove_revoked` first fetches the other's last changes.
+    is_due = (
+        roster.removers(device)
+        if is_admitted(space)
+        else roster.may_return(space.identity.device, device)
+    )
+    if is_due and device in sealed:
+        signer = unseal_signing_key(sealed[device], view.keys.space, seed)
+        await space.devices.revoke(device, signer=signer)
 
 
 def pending_revocations(

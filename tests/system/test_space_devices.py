@@ -87,6 +87,33 @@ def test_the_phrase_regains_a_space_whose_members_heard_the_thief_first(house, r
     assert not in_home(stolen.home, "written afterwards", space=space)
 
 
+@pytest.mark.parametrize("role", ["admin", "writer"])
+def test_the_phrase_outranks_a_thief_whom_the_owner_had_removed(house, role):
+    """A member heard the thief first, while the owner's computer was off."""
+    ada, stolen = house.first("ada"), house.first("bob")
+    space = new_space(ada)
+    join_space(ada, space, stolen, "Bob", role)
+    desk = house.further(stolen, "desk")
+    wait_role(desk, space, role)
+    wait_calm(ada, stolen, desk)
+    ada.stop()
+    stolen.stop()
+    run(desk, "revoke", "laptop", "--yes")
+    desk.stop()
+    run(start(stolen), "revoke", "desk", "--yes")
+    start(ada)
+    wait_until(lambda: device_counts(ada, space) == {"Ada": 1, "Bob": 1})
+
+    run(start(desk), "revoke", "laptop", "--yes", "--phrase", typed=house.words["bob"])
+
+    in_space(desk, space).put_node("own", "the owner is back")
+    wait_node(ada, space, "own")
+    in_space(ada, space).put_node("later", "written afterwards")
+    wait_node(desk, space, "later")
+    wait_role(stolen, space, "removed")
+    assert not in_home(stolen.home, "written afterwards", space=space)
+
+
 def test_a_device_that_a_thief_brought_in_goes_too(house):
     """The admin had admitted it, but its owner never saw it."""
     ada, desk = house.first("ada"), house.first("bob")

@@ -16,9 +16,8 @@ from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
 from daemon.attachments.delivery import SyncAttachments
 from daemon.formats.timestamps import format_time
-from daemon.spaces.choices import regain_spaces
 from daemon.spaces.person import PersonSpaces
-from daemon.spaces.revoking import invited_by, pending_revocations
+from daemon.spaces.revoking import invited_by, outrank_revoked, pending_revocations
 from daemon.sync.devices.file_status import AttachmentCounts
 from daemon.sync.devices.report import DeviceReport
 from fractality_client.messages import Message
@@ -268,11 +267,12 @@ async def _revoke(call: Call, words: str | None) -> web.Response:
     document = device_document(await service.devices.revoke(device, words=words))
     revoked = RevokedDevice(**msgspec.structs.asdict(document))
     if not service.is_shared and not service.mesh.view.is_relay(device):
-        if words is not None:
-            async with service.coordinator.changing() as person:
-                await regain_spaces(person, words)
         await service.circles.remove_own_devices()
         await service.coordinator.wait_settled(_REVOKE_SECONDS)
+        if words is not None:
+            async with service.coordinator.changing() as person:
+                await outrank_revoked(person, device, words)
+            await service.coordinator.wait_settled(_REVOKE_SECONDS)
         person = service.coordinator.person
         revoked.paired.extend(invited_by(person, service, device))
         spaces = {*person.elsewhere(), *(each.id for each in service.spaces.held)}

@@ -9,6 +9,7 @@ from msgspec.structs import replace
 
 from crdt.errors import NotFoundError
 from crdt.ids import DeviceId
+from crdt.keys.crypto import SigningKey
 from crdt.keys.phrase import parse_phrase
 from crdt.replica.replica import Replica
 from crdt.roster.membership import RosterChange
@@ -236,13 +237,20 @@ class Overview(msgspec.Struct, frozen=True):
         )
 
     async def revoke(
-        self, device: DeviceId, *, consent: bytes = b"", words: str | None = None
+        self,
+        device: DeviceId,
+        *,
+        consent: bytes = b"",
+        words: str | None = None,
+        signer: SigningKey | None = None,
     ) -> DeviceReport:
-        """Remove a device for good: as an admin, with its `consent`, or with the
-        `words` of the recovery phrase. Raises a `RefusedError`.
+        """Remove a device for good: as an admin, with its `consent`, with the
+        `words` of the recovery phrase, or with its own key as `signer`.
+
+        Raises a `RefusedError`.
         """
         entropy = None if words is None else parse_phrase(words)
-        remove = partial(remove_device, consent=consent, entropy=entropy)
+        remove = partial(remove_device, consent=consent, entropy=entropy, signer=signer)
         return await self._state(
             device, lambda each: remove(each, device, self.randomness, self.wall_ms())
         )

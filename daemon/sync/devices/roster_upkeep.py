@@ -12,7 +12,7 @@ from msgspec.structs import replace
 
 from crdt.errors import ConflictError, InvalidError, NotFoundError
 from crdt.ids import DeviceId, has_control_characters
-from crdt.keys.crypto import KEY_BYTES, PersonKeys, Randomness, person_keys
+from crdt.keys.crypto import KEY_BYTES, PersonKeys, Randomness, SigningKey, person_keys
 from crdt.keys.identity import MAX_NAME_BYTES, Identity, enrol
 from crdt.keys.space_keys import SpaceKeys
 from crdt.replica.replica import Replica
@@ -154,11 +154,13 @@ def remove_device(
     *,
     consent: bytes = b"",
     entropy: bytes | None = None,
+    signer: SigningKey | None = None,
 ) -> RosterChange:
     """Remove a device for good, and begin a new epoch, in one statement.
 
-    It is signed with the recovery phrase if that is given as `entropy`. `consent` is
-    the device's `removal_consent`. Raises a `RefusedError`.
+    It is signed with the recovery phrase if that is given as `entropy`, or else with
+    `signer`, the device's key from its escrow. `consent` is the device's
+    `removal_consent`. Raises a `RefusedError`.
     """
     member = replica.roster.member(device)
     if member is None:
@@ -167,7 +169,7 @@ def remove_device(
             "There is no such device; 'fractality devices' lists them.",
         )
         raise NotFoundError(message)
-    if member.is_removed and entropy is None:
+    if member.is_removed and entropy is None and signer is None:
         message = Message(
             "device.already_removed",
             "The device was removed before; nothing was changed.",
@@ -181,8 +183,9 @@ def remove_device(
         raise ConflictError(message)
     removal = partial(remove, consent=consent)
     if entropy is not None:
-        person = _person_of(replica, entropy).signing_key
-        removal = partial(remove_by_phrase, person=person)
+        signer = _person_of(replica, entropy).signing_key
+    if signer is not None:
+        removal = partial(remove_by_phrase, signer=signer)
     cut, secret = replica.heads.get(device, EMPTY_CHAIN), randomness(KEY_BYTES)
     return replica.make_statement(
         partial(removal, device=device, cut=cut, new_epoch_secret=secret), now_ms

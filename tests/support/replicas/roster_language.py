@@ -17,7 +17,8 @@
 
 Other statements: X enrols; X rotates; X grants Y; X extends Y to 9; X renames Y to Z;
 X splits Y; X resets (the keys, as before a new member);
-X overrules Y (with the recovery phrase); X retires Y (with Y's consent).
+X overrules Y (with the recovery phrase); X retires Y (with Y's consent);
+X reclaims Y (with Y's key from its escrow).
 """
 
 import hashlib
@@ -67,6 +68,7 @@ from crdt.roster.statement_kinds import (
     ExtendCut,
     Grant,
     Remove,
+    RemoveByEscrow,
     RemoveByPhrase,
     RemoveWithConsent,
     Rename,
@@ -164,12 +166,14 @@ class World:
                 role = Role(rest or "admin")
                 applicant = apply_for(target.identity, SPACE)
                 encoded = add(roster, identity, keys, applicant, role)
-            case "removes" | "retires" | "overrules":
+            case "removes" | "retires" | "overrules" | "reclaims":
+                signer = target.identity.signing_key()
                 consent = removal_consent(target.identity, SPACE)
                 removal = {
                     "removes": remove,
                     "retires": partial(remove, consent=consent),
-                    "overrules": partial(remove_by_phrase, person=PERSON_KEY),
+                    "overrules": partial(remove_by_phrase, signer=PERSON_KEY),
+                    "reclaims": partial(remove_by_phrase, signer=signer),
                 }[verb]
                 encoded, author.keys = removal(
                     roster,
@@ -252,13 +256,16 @@ class World:
                     Role(rest or "admin"),
                     applicant.consent,
                 )
-            case "retires" | "overrules":
+            case "retires" | "overrules" | "reclaims":
                 body = self._body(author, "removes", target, rest)
                 if verb == "retires":
                     consent = removal_consent(target, SPACE)
                     return RemoveWithConsent(**asdict(body), consent=consent)
                 key, parents = author.identity.public_key, author.roster.heads
                 message = removal_message(SPACE, key, parents, body)
+                if verb == "reclaims":
+                    own = target.signing_key().sign(Domain.PHRASE_REMOVAL, message)
+                    return RemoveByEscrow(**asdict(body), device_signature=own)
                 signature = PERSON_KEY.sign(Domain.PHRASE_REMOVAL, message)
                 return RemoveByPhrase(**asdict(body), person_signature=signature)
             case "removes":
@@ -306,7 +313,7 @@ class Said(NamedTuple):
 
 STATED: Final = re.compile(
     r"(\w+) (founds|enrols|adds|removes|rotates|grants|extends|renames|splits"
-    r"|retires|overrules|resets)"
+    r"|retires|overrules|reclaims|resets)"
     r"(?: (\w+))?(?: (?:as|at|to) (\w+))?(?:, refused: (.+))?"
 )
 

@@ -23,6 +23,7 @@ from crdt.roster.statement_kinds import (
     FoundCircle,
     Leave,
     Remove,
+    RemoveByEscrow,
     RemoveByPhrase,
     Rotate,
 )
@@ -89,7 +90,8 @@ class Model:
         helps = {
             (a, b)
             for b in known
-            if not isinstance(b.body, Enrol | FoundCircle | Leave | RemoveByPhrase)
+            if not isinstance(b.body, Enrol | FoundCircle | Leave)
+            if not isinstance(b.body, RemoveByPhrase | RemoveByEscrow)
             for a in self.past(b)
             if added(a) == b.author
         }
@@ -160,7 +162,11 @@ class Model:
         removals = [each for each in ring if isinstance(each.body, Remove)]
         return max(
             removals,
-            key=lambda each: (self.rank(each.author, known), self.order(each)),
+            key=lambda each: (
+                not isinstance(each.body, RemoveByEscrow),
+                self.rank(each.author, known),
+                self.order(each),
+            ),
         )
 
 

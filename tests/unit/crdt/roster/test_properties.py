@@ -55,7 +55,7 @@ def histories_of(verbs):
     return st.lists(steps, max_size=14)
 
 
-histories = histories_of((*WITHOUT_PHRASE, "overrules", "resets"))
+histories = histories_of((*WITHOUT_PHRASE, "overrules", "reclaims", "resets"))
 
 
 def play(history: list[Step], *, is_honest: bool = False) -> World:
@@ -184,6 +184,24 @@ def test_the_phrase_outranks_every_device(history, later, owner, thief):
         sent = [each.encoded for each in world.player(owner).roster.statements]
         player.hear(map(decode_statement, outranking(player.roster, sent)))
         assert player.roster.members[device(thief).device].is_removed
+
+
+@given(histories_of(WITHOUT_PHRASE[1:]), names, names)
+def test_an_escrowed_key_outranks_its_device(later, owner, thief):
+    """Whatever that device states meanwhile, alone or through devices that it adds."""
+    world = play([])
+    members = set(world.roster().ranked)
+    try:
+        removal = world.state(owner, "reclaims", thief)
+    except ConflictError:
+        return
+    for step in later:
+        who = thief if device(step.who).device in members else step.who
+        world.player(who).hear(world.player(thief).heard.values())
+        world.tell(who, world.force(who, step.verb, step.whom, step.rest))
+
+    assert removal.hash in world.roster().hashes - world.roster().void
+    assert set(world.roster().ranked) == members - {device(thief).device}
 
 
 def is_senior(roster, device):

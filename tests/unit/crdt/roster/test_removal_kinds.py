@@ -140,6 +140,87 @@ def test_an_admin_removes_the_survivor_of_two_that_removed_each_other():
     assert MemberDevices(world.roster(), KEYS).unwanted == {device("laptop").device}
 
 
+@pytest.mark.parametrize(
+    ("role", "verb"), [("admin", "removes"), ("reader", "retires")]
+)
+def test_an_escrowed_key_undoes_a_removal_that_all_have_heard(role, verb):
+    """The thief's device is the senior one, and no admin takes part."""
+    world = tell(f"""
+        admin founds
+        admin adds laptop as {role}
+        admin adds desk as {role}
+        laptop {verb} desk
+        apart
+        desk reclaims laptop
+    """)
+    sent = [each.encoded for each in world.player("desk").roster.statements]
+    admin = world.player("admin")
+
+    admin.hear(map(decode_statement, outranking(admin.roster, sent)))
+
+    assert admin.roster.ranked == (device("admin").device, device("desk").device)
+    assert not MemberDevices(admin.roster, KEYS).unwanted
+
+
+def test_an_escrowed_key_voids_what_the_thief_did_later():
+    """Also through a device that he added."""
+    tell(f"""{THREE}
+        apart
+        desk reclaims laptop
+        laptop adds puppet
+        puppet removes desk
+        laptop removes nas
+        together
+        in: desk nas
+        out: laptop puppet
+    """)
+
+
+@pytest.mark.parametrize(
+    "removals",
+    [
+        "laptop removes desk\nguest removes laptop",
+        "guest removes desk",
+        "laptop removes desk\nnas reclaims laptop\nguest removes nas",
+    ],
+)
+def test_an_escrowed_key_brings_nobody_back_whom_an_admin_removed(removals):
+    """A backdated removal of an own device would void that admin's invitation."""
+    world = tell(f"{THREE}\napart\ndesk reclaims laptop")
+    sent = [each.encoded for each in world.player("desk").roster.statements]
+    roster = tell(f"{THREE}\nlaptop adds guest\n{removals}").roster()
+
+    assert outranking(roster, sent) == []
+
+
+def test_a_thief_cannot_sign_with_the_key_of_another_device():
+    """His own key gives him no rank against it."""
+    world = tell(THREE)
+    laptop = world.player("laptop")
+    genuine = world.force("laptop", "reclaims", "desk")
+    key = laptop.identity.signing_key()
+    message = removal_message(SPACE, key.public_key, genuine.parents, genuine.body)
+    signature = key.sign(Domain.PHRASE_REMOVAL, message)
+    body = replace(genuine.body, device_signature=signature)
+
+    forged = sign_statement(SPACE, key, genuine.parents, body)
+
+    assert laptop.roster.fault_of(genuine) is None
+    assert laptop.roster.fault_of(forged) is StatementFault.NO_AUTHORITY
+
+
+def test_the_golden_removal_by_escrow():
+    """It undoes the removal before it."""
+    golden = json.loads((REPOSITORY / "tests/vectors/removals.json").read_text())
+    told = [decode_statement(bytes.fromhex(e)) for e in golden["escrow"]["statements"]]
+
+    roster = Roster.of_space(SPACE, PERSON, told)
+
+    assert type(told[-1].body).__name__ == "RemoveByEscrow"
+    assert roster.void == {told[-2].hash}
+    assert [each.hex() for each in roster.ranked] == golden["escrow"]["present"]
+
+
 def test_the_golden_removals():
     """Each of the three kinds decodes, verifies, and removes what it did."""
     golden = json.loads((REPOSITORY / "tests/vectors/removals.json").read_text())
