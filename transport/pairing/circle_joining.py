@@ -57,6 +57,7 @@ class IssuedTicket(msgspec.Struct, frozen=True):
     """The inviter's stored record of a ticket."""
 
     uses_left: int
+    """Negative if the ticket was revoked."""
     expires_ms: int
 
 
@@ -109,6 +110,8 @@ def verdict(
 def _judge_stranger(
     ticket: IssuedTicket, circle: InvitingCircle, now_ms: int
 ) -> ApplicantVerdict | CircleJoinFault:
+    if ticket.uses_left < 0:
+        return CircleJoinFault.REVOKED
     if now_ms >= ticket.expires_ms:
         return CircleJoinFault.EXPIRED
     if ticket.uses_left < 1:
@@ -278,6 +281,10 @@ REFUSAL_TEXTS: Final[Mapping[CircleJoinFault, str]] = {
     CircleJoinFault.EXPIRED: Message(
         "circle_join.ticket_expired",
         "This invitation has expired. Ask for another one.",
+    ),
+    CircleJoinFault.REVOKED: Message(
+        "circle_join.ticket_revoked",
+        "This invitation was revoked by the person who made it.",
     ),
     CircleJoinFault.USED_UP: Message(
         "circle_join.ticket_used_up",

@@ -47,6 +47,7 @@ class CircleJoinFault(StrEnum):
     """Why the owner of a valid ticket is not admitted."""
 
     EXPIRED = "expired"
+    REVOKED = "revoked"
     USED_UP = "used-up"
     FULL = "full"
     REMOVED = "removed"

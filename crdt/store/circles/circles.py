@@ -119,6 +119,7 @@ class StoredInvitation(msgspec.Struct, frozen=True):
     circle: CircleId
     secret_hash: bytes
     uses_left: int
+    """Negative if the ticket was revoked."""
     expires_ms: int
     is_admin: bool = False
 
@@ -175,11 +176,11 @@ def write_invitation(connection: apsw.Connection, invitation: StoredInvitation) 
 def expire_invitations(
     connection: apsw.Connection, circle: CircleId, now_ms: int
 ) -> None:
-    """End all tickets of a circle now. Their holders are told that they expired."""
+    """End all tickets of a circle now. Their holders learn that they were revoked."""
     connection.execute(
-        "UPDATE circle_invitation SET uses_left = 0, expires_ms = min(expires_ms, ?)"
-        f" WHERE circle = {CIRCLE_NUMBER}",
-        (now_ms, circle),
+        "UPDATE circle_invitation SET uses_left = -1, expires_ms = ?"
+        f" WHERE circle = {CIRCLE_NUMBER} AND expires_ms > ?",
+        (now_ms, circle, now_ms),
     )
 
 

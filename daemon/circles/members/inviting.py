@@ -152,7 +152,7 @@ class Inviting:
         stored = await self._store.read(
             lambda each: find_invitation(each, circle, ticket)
         )
-        return stored is None or not stored.uses_left
+        return stored is None or stored.uses_left < 1
 
     async def answer_at_topic(self, sealed: bytes) -> bytes | None:
         """Answer a request at an ntfy server, where each refusal costs a message."""

@@ -2432,6 +2432,7 @@ export const messages: MessageTable = {
   "circle_join.ticket_damaged": "Die Einladung ist unvollständig, oder sie wurde geändert: Kopiere sie noch einmal vollständig.",
   "circle_join.ticket_expired": "Diese Einladung ist abgelaufen. Bitte um eine neue.",
   "circle_join.ticket_too_new": "Die Einladung ist von einer neueren Version: Bring Fractality auf den neuesten Stand.",
+  "circle_join.ticket_revoked": "Diese Einladung wurde von der Person zurückgezogen, die sie erstellt hat.",
   "circle_join.ticket_used_up": "Diese Einladung wurde so oft benutzt, wie es geht. Bitte um eine neue.",
   "circle_join.unknown_circle_format": "Die Einladung ist für einen Kreis, den diese Version nicht versteht: Bring Fractality auf den neuesten Stand.",
   "circle_join.wrong_answer": "Die Antwort des einladenden Geräts passt nicht zur Anfrage.",

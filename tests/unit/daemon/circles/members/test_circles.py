@@ -84,6 +84,19 @@ async def test_a_ticket_is_good_so_long(folder: Path) -> None:
             await ben.circles.join(text, None)
 
 
+async def test_a_revoked_ticket_is_called_revoked(folder):
+    """One that had expired before is still called expired."""
+    async with homes(folder, "ada", "ben") as (ada, ben):
+        circle = await founded(ada)
+        old, new = await ticket(circle, seconds=60), await ticket(circle, seconds=120)
+        ada.now_ms += 60_000
+        await circle.revoke_tickets()
+
+        for text, cause in ((old, "expired"), (new, "revoked")):
+            with pytest.raises(NotAdmittedError, match=cause):
+                await ben.circles.join(text, None)
+
+
 async def test_a_lost_answer_costs_no_use(folder: Path) -> None:
     """The question is asked again, and the person is in once."""
     async with homes(folder, "ada", "ben") as (ada, ben):
