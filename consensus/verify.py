@@ -109,10 +109,11 @@ def verify(
                 raise InvalidError(f"line {number}", error.detail) from None
             except ValueError as error:
                 raise InvalidError(f"line {number}", str(error)) from None
-    tree, moderation = InviteTree(found.invitations), _moderation(found.decisions)
-    standing = RecordMap()
+    tree, standing = InviteTree(found.invitations), RecordMap()
     for record in found.records:
         standing.put(record)
+    ids = {(each.author, each.reference): each.id for each in standing}
+    moderation = _moderation(found.decisions).with_posts(lambda *post: ids.get(post))
     visible = [each for each in standing if each.id not in moderation.hidden]
     result = consensus(found.circle, found.preset, tree, visible)
     shown: dict[str, Any] = {

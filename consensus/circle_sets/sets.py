@@ -4,7 +4,8 @@ Rules of this file:
 
 1. Only members have records here. When somebody stops being a member, their records
    leave the sets, on every device that knows the same statements; if that is undone,
-   the records come back. The same holds for founders and their moderation records.
+   the records come back. The same holds for founders and their moderation records,
+   but the roster keeps their decisions in force (`handover.py`).
 2. Contributions, excerpts, whole notes and replies stay in the store. Other records
    are needed all the time.
 3. An excerpt leaves its set when its post leaves or is hidden, and a whole note leaves
@@ -17,7 +18,8 @@ from typing import Final
 import msgspec
 
 from consensus.circle_sets.forms import FORMS, Value
-from consensus.records.contribution import Contribution
+from consensus.circle_sets.handover import KeptDecisions, kept_decisions
+from consensus.records.contribution import Author, Contribution, Reference
 from consensus.records.moderation import Moderation, ModerationRecord, moderation_of
 from consensus.records.vote import Vote
 from crdt.circle_records.card import Card
@@ -63,7 +65,9 @@ class RecordSets:
         self._cards: dict[bytes, Card] = {}
         self._votes: dict[bytes, Vote] = {}
         self._decisions: dict[bytes, ModerationRecord] = {}
-        self._moderation = SetSum(), Moderation()
+        self._kept: KeptDecisions = {}
+        self._decided: tuple[object, Moderation] = None, Moderation()
+        self._moderation: tuple[object, Moderation] = None, Moderation()
         self._ignored: dict[bytes, None] = {}
         self._enter(membership)
 
@@ -79,15 +83,27 @@ class RecordSets:
 
     @property
     def moderation_records(self) -> Sequence[ModerationRecord]:
-        """The records of the present founders."""
-        return list(self._decisions.values())
+        """The records of the present founders, and those kept of former ones."""
+        kept = (each for records in self._kept.values() for each in records)
+        return list({**{each.id: each for each in kept}, **self._decisions}.values())
+
+    def decisions_of(self, founder: AuthorKey) -> list[ModerationRecord]:
+        """Return the records that a founder signed, or keeps in force."""
+        found = [each for each in self._decisions.values() if each.author == founder]
+        for name, records in self._kept.items():
+            if self.membership.statements[name].author_key == founder:
+                found += records
+        return found
 
     @property
     def moderation(self) -> Moderation:
         """The moderation decisions in force; cached until their records change."""
-        total = self.sum(ItemKind.MODERATION)
-        if self._moderation[0] != total:
-            self._moderation = total, moderation_of(self.moderation_records)
+        state = self.sum(ItemKind.MODERATION), self.sum(ItemKind.STATEMENT)
+        if self._decided[0] != state:
+            self._decided = state, moderation_of(self.moderation_records)
+        decided, with_posts = self._decided[1], (state, self.sum(ItemKind.CONTRIBUTION))
+        if self._moderation[0] != with_posts:
+            self._moderation = with_posts, decided.with_posts(self._post_id)
         return self._moderation[1]
 
     @property
@@ -222,11 +238,16 @@ class RecordSets:
         """The roster that this device knows, and the keys of the circle."""
         self.members = frozenset(present_members(membership.roster))
         self.founders = frozenset(present_founders(membership.roster))
+        self._kept = kept_decisions(membership, self._kept)
         hashes = sorted(membership.roster.hashes)
         self._statement_names = [ItemName(0, each) for each in hashes]
         self._statement_sum = SetSum()
         for each in hashes:
             self._statement_sum = self._statement_sum.plus(each)
+
+    def _post_id(self, author: Author, reference: Reference) -> bytes | None:
+        post = self.maps[ItemKind.CONTRIBUTION].get(AuthorKey(author), reference)
+        return None if post is None else post.name.id
 
     def _drop_dependents(self, kind: ItemKind, gone: Sequence[LwwEntry]) -> None:
         for dependent in DEPENDENT_KINDS[kind]:

@@ -53,6 +53,8 @@ class ToldText(msgspec.Struct, frozen=True):
     author: Author
     """Empty for a guest."""
     text: str
+    reference: bytes = b""
+    """Of a post; it stays the same when the title changes."""
 
     @property
     def by_guest(self) -> bool:
@@ -161,7 +163,9 @@ def told_text(contribution: Contribution) -> ToldText | None:
     """Reduce a post to the fields that a report needs; return None for a retraction."""
     if not contribution.is_live:
         return None
-    return ToldText(contribution.id, contribution.author, contribution.text)
+    return ToldText(
+        contribution.id, contribution.author, contribution.text, contribution.reference
+    )
 
 
 def topic_of(node: ConsensusNode) -> Topic:
@@ -188,10 +192,14 @@ class Opinions:
         analysis: type[VoteAnalysis] = VoteAnalysis,
     ) -> None:
         """Count the members' current votes; `texts` includes hidden ones."""
-        told = {each.id: each for each in texts if each is not None}
+        kept = map(told_text, moderation.kept_posts)
+        told = {each.id: each for each in (*kept, *texts) if each is not None}
         told |= {
             id_: ToldText(id_, _GUEST, x) for id_, x in moderation.accepted.items()
         }
+        # The texts may have been read after the decisions, and have newer titles.
+        ids = {(each.author, each.reference): id_ for id_, each in told.items()}
+        moderation = moderation.with_posts(lambda *post: ids.get(post))
         self.moderation: Final = moderation
         self.hidden: Final = {
             id_: told.pop(id_) for id_ in sorted(moderation.hidden) if id_ in told

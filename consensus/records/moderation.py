@@ -6,16 +6,22 @@ device or on none. Other code checks that its author is a founder.
 """
 
 import hashlib
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from enum import StrEnum
 from typing import Annotated, Final, Literal
 
 import msgspec
 
 from consensus.errors import ContributionFault, InvalidRecordError
-from consensus.records.contribution import Author, form_error
+from consensus.records.contribution import (
+    Author,
+    Contribution,
+    Reference,
+    decode_contribution,
+    form_error,
+)
 from consensus.records.published_text import check_text
-from crdt.decoding import Bytes32
+from crdt.decoding import Bytes16, Bytes32
 from crdt.keys.crypto import Domain, SigningKey, verify_signature
 
 VERSION: Final = 1
@@ -50,7 +56,7 @@ class SetQuestion(_Decision, frozen=True, tag=0):
 
 
 class HideText(_Decision, frozen=True, tag=1):
-    """Hides a text, or shows it again."""
+    """Hides a reply or another text by its id, or shows it again."""
 
     text_id: Bytes32
     is_hidden: bool
@@ -82,7 +88,30 @@ class IssueCodes(_Decision, frozen=True, tag=4):
     """The hashes of the codes, concatenated."""
 
 
-type Decision = SetQuestion | HideText | AcceptText | SetGuestRound | IssueCodes
+class HidePost(_Decision, frozen=True, tag=5):
+    """Hides a post under whichever title it has, or shows it again."""
+
+    author: Bytes32
+    reference: Bytes16
+    is_hidden: bool
+
+
+class KeepPost(_Decision, frozen=True, tag=6):
+    """Keeps a former admin's post in the guests' round, with its id and its votes."""
+
+    contribution: bytes
+    """The post's record, so that its text cannot differ from the one voted on."""
+
+
+type Decision = (
+    SetQuestion
+    | HideText
+    | AcceptText
+    | SetGuestRound
+    | IssueCodes
+    | HidePost
+    | KeepPost
+)
 
 
 class ModerationRecord(msgspec.Struct, frozen=True):
@@ -114,6 +143,18 @@ class Moderation(msgspec.Struct, frozen=True):
     guest_round: SetGuestRound | None = None
     """The settings of the guests' round; None until a founder opens it."""
     code_hashes: frozenset[bytes] = frozenset()
+    hidden_posts: frozenset[tuple[Author, Reference]] = frozenset()
+    kept_posts: tuple[Contribution, ...] = ()
+    """The posts of former admins that stay in the guests' round."""
+
+    def with_posts(
+        self, current_id: Callable[[Author, Reference], bytes | None]
+    ) -> Moderation:
+        """Return the decisions with the current ids of `hidden_posts` in `hidden`."""
+        ids = (current_id(author, reference) for author, reference in self.hidden_posts)
+        return msgspec.structs.replace(
+            self, hidden=self.hidden.union(filter(None, ids))
+        )
 
 
 class _Wire(msgspec.Struct, frozen=True, array_like=True, forbid_unknown_fields=True):
@@ -185,24 +226,41 @@ def slot_of(decision: Decision) -> bytes:
             subject = b"\x03"
         case IssueCodes(hashes=hashes):
             subject = b"\x04" + hashes
+        case HidePost(author=author, reference=reference):
+            subject = b"\x05" + author + reference
+        case KeepPost(contribution=contribution):
+            subject = b"\x06" + contribution
     return hashlib.sha256(subject).digest()
 
 
-def moderation_of(records: Iterable[ModerationRecord]) -> Moderation:
-    """Return the decisions in force, given the records of the current founders."""
-    newest: dict[bytes, Decision] = {}
+def newest_by_slot(
+    records: Iterable[ModerationRecord],
+) -> dict[bytes, ModerationRecord]:
+    """Return the record that is in force for each slot."""
+    newest: dict[bytes, ModerationRecord] = {}
     for record in sorted(records, key=lambda each: (-each.sequence, each.id)):
-        newest.setdefault(record.slot, record.decision)
+        newest.setdefault(record.slot, record)
+    return newest
+
+
+def moderation_of(records: Iterable[ModerationRecord]) -> Moderation:
+    """Return the decisions in force, given the records that count."""
     asked, guest_round = SetQuestion("", ""), None
     hidden: set[bytes] = set()
     accepted: dict[bytes, str] = {}
     code_hashes: set[bytes] = set()
-    for decision in newest.values():
-        match decision:
+    hidden_posts: set[tuple[Author, Reference]] = set()
+    kept_posts: list[Contribution] = []
+    for record in newest_by_slot(records).values():
+        match decision := record.decision:
             case SetQuestion():
                 asked = decision
             case HideText(text_id=text_id, is_hidden=True):
                 hidden.add(text_id)
+            case HidePost(author=author, reference=reference, is_hidden=True):
+                hidden_posts.add((author, reference))
+            case KeepPost(contribution=contribution):
+                kept_posts.append(decode_contribution(contribution))
             case AcceptText(text=text):
                 accepted[guest_text_id(text)] = text
             case SetGuestRound():
@@ -219,6 +277,8 @@ def moderation_of(records: Iterable[ModerationRecord]) -> Moderation:
         accepted=accepted,
         guest_round=guest_round,
         code_hashes=frozenset(code_hashes),
+        hidden_posts=frozenset(hidden_posts),
+        kept_posts=tuple(kept_posts),
     )
 
 
@@ -231,6 +291,8 @@ def _check(decision: Decision) -> None:
                 check_text(description.replace("\n", " "), MAX_DESCRIPTION_BYTES)
         case AcceptText(text=text):
             check_text(text)
+        case KeepPost(contribution=contribution):
+            check_text(decode_contribution(contribution).text)
         case IssueCodes(hashes=hashes) if len(hashes) % CODE_HASH_BYTES:
             detail = "A moderation record has a part of a code's hash"
             raise InvalidRecordError(ContributionFault.FORM, detail)

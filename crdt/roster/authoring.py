@@ -23,7 +23,7 @@ from crdt.roster.epochs import (
     wrap_epoch_key,
 )
 from crdt.roster.roster import Roster
-from crdt.roster.rules import Members, readers
+from crdt.roster.rules import Members, StatementFault, readers
 from crdt.roster.statement import (
     MAX_PARENTS,
     Applicant,
@@ -243,6 +243,13 @@ def _parents(roster: Roster) -> tuple[bytes, ...]:
     return tuple(heads[:MAX_PARENTS])
 
 
+def refusal(fault: StatementFault) -> ConflictError:
+    """Return the error for a statement that others would refuse."""
+    return ConflictError(
+        Message("roster.refused", "Nothing was changed: {reason}.", reason=fault)
+    )
+
+
 def make_statement(roster: Roster, identity: Identity, body: StatementBody) -> bytes:
     """Sign `body` as a statement that follows all others of the roster."""
     if not roster.heads:
@@ -256,9 +263,7 @@ def make_statement(roster: Roster, identity: Identity, body: StatementBody) -> b
     )
     fault = roster.fault_of(statement)
     if fault is not None:
-        raise ConflictError(
-            Message("roster.refused", "Nothing was changed: {reason}.", reason=fault)
-        )
+        raise refusal(fault)
     if isinstance(body, Add | Rename) and not roster.has_room_for(statement):
         message = Message(
             "roster.too_many_statements",

@@ -17,6 +17,9 @@ Rules of conflict resolution:
    junior ones are outside while there is no room.
 4. A removal that is signed with the recovery phrase is void only by another such one.
    One that is signed with an escrowed key is the last of a cycle to become void.
+5. In a circle, what only admins may state is void if nothing in effect made its author
+   an admin. A concurrent removal voids a member's succession, as it shows that the
+   circle had an admin.
 """
 
 from collections import defaultdict
@@ -28,7 +31,7 @@ import msgspec
 
 from crdt.ids import DeviceId
 from crdt.keys.crypto import device_id
-from crdt.roster.circle_rules import MAX_PERSONS, judge_in_circle
+from crdt.roster.circle_rules import MAX_PERSONS, judge_in_circle, needs_admin
 from crdt.roster.conflicts import NOTHING, bits, statements_in_effect
 from crdt.roster.rules import (
     CircleAnchor,
@@ -49,6 +52,7 @@ from crdt.roster.statement_kinds import (
     Remove,
     RemoveByEscrow,
     RemoveByPhrase,
+    Role,
     Rotate,
 )
 
@@ -80,6 +84,10 @@ class CausalHistory(msgspec.Struct):
     """The set of statements by which persons leave a circle."""
     all_additions: int = NOTHING
     """The set of all statements that add a device."""
+    admin_additions: int = NOTHING
+    """The set of statements that make somebody an admin of a circle."""
+    successions: int = NOTHING
+    """The set of statements by which members of a circle make themselves admins."""
     added: dict[int, DeviceId] = {}
     """The added device, by the index of the statement."""
     by_author: defaultdict[DeviceId, int] = msgspec.field(
@@ -167,8 +175,13 @@ class CausalHistory(msgspec.Struct):
         match statement.body:
             case Enrol() | FoundCircle():
                 self._note_addition(place, statement.author)
-            case Add(public_key=public_key):
+                self.admin_additions |= bit
+            case Add(public_key=public_key, role=role):
                 self._note_addition(place, device_id(public_key))
+                if role is Role.ADMIN:
+                    self.admin_additions |= bit
+                if public_key == statement.author_key:
+                    self.successions |= bit
             case Leave():
                 self.leaves |= bit
             case Remove(device=device):
@@ -266,7 +279,7 @@ class CausalHistory(msgspec.Struct):
 
     def _resolved(self, among: int, surplus: int) -> int:
         """Return the bit set of statements in effect `among`, with `surplus` void."""
-        if not surplus and not self._has_conflict(among):
+        if not (surplus or self.successions & among or self._has_conflict(among)):
             return among
         # Only additions and removals have an effect on other statements.
         core = self.all_additions & among
@@ -290,6 +303,9 @@ class CausalHistory(msgspec.Struct):
             for removal in removers.get(self.statements[place].author, ()):
                 if self._makes_void(removal, place):
                     attacking |= 1 << number[removal]
+            if self.successions >> place & 1:
+                concurrent = (e for e in removals if self._are_concurrent(e, place))
+                attacking |= sum(1 << number[each] for each in concurrent)
             attackers.append(attacking)
             needs = (1 << number[each] for each in bits(self._needs(place) & among))
             needed.append(sum(needs))
@@ -302,6 +318,9 @@ class CausalHistory(msgspec.Struct):
         """Whether a removal in effect voids a statement of the removed device."""
         is_outranked = self._is_by_phrase(place) and not self._is_by_phrase(removal)
         return not (self.past[removal] >> place & 1 or is_outranked)
+
+    def _are_concurrent(self, one: int, other: int) -> bool:
+        return not (self.past[one] >> other & 1 or self.past[other] >> one & 1)
 
     def _is_by_phrase(self, place: int) -> bool:
         return isinstance(self.statements[place].body, RemoveByPhrase)
@@ -351,7 +370,10 @@ class CausalHistory(msgspec.Struct):
         statement = self.statements[place]
         if isinstance(statement.body, Enrol | Leave | RemoveByPhrase | RemoveByEscrow):
             return NOTHING  # they count even if the author's addition becomes void
-        return self.additions[statement.author] & self.past[place]
+        additions = self.additions[statement.author] & self.past[place]
+        if self.is_of_circle and needs_admin(statement):
+            return additions & self.admin_additions
+        return additions
 
 
 def epoch_begun_by(statement: Statement) -> Epoch | None:

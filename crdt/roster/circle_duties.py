@@ -8,6 +8,7 @@ device should make now. Rules of this file:
 2. Members take turns (leader election without messages): the same roster gives the same
    order on all devices. A device waits for its turn, checks the duty again, and then
    makes the statement if it is still missing. It does no harm if two members make it.
+3. If the circle has no admin, as the last two left at once, one member succeeds them.
 """
 
 import hashlib
@@ -16,11 +17,13 @@ from enum import Enum
 
 import msgspec
 
-from crdt.ids import DeviceId
+from crdt.ids import AuthorKey, DeviceId
 from crdt.keys.identity import Identity
 from crdt.roster.authoring import grant, rotate
 from crdt.roster.circle_keys import CircleKeys
 from crdt.roster.circle_membership import CircleMembership
+from crdt.roster.circle_roster import make_admin
+from crdt.roster.circle_rules import may_succeed
 from crdt.roster.membership import OwnStatement
 from crdt.roster.roster import Roster
 
@@ -33,6 +36,8 @@ class DutyKind(Enum):
     ROTATE = "rotate"
     """Begin a new epoch, because a former member may have the present key, or because
     this device cannot decrypt the key that was sealed to it."""
+    SUCCEED = "succeed"
+    """Become the admin of a circle that has none."""
 
 
 class Duty(msgspec.Struct, frozen=True):
@@ -40,13 +45,13 @@ class Duty(msgspec.Struct, frozen=True):
 
     kind: DutyKind
     member: DeviceId | None
-    """The member that gets the keys; None for a new epoch."""
+    """The member that gets the keys; None for other duties."""
     turn: int
     """How many other members come first. This device waits that many turns."""
 
 
 def duties(membership: CircleMembership) -> tuple[Duty, ...]:
-    """Return the key grants or the rotation that this device should make.
+    """Return the succession, key grants or rotation that this device should make.
 
     If a new epoch is due, there are no grants, as its key is sealed to all members.
     """
@@ -54,6 +59,8 @@ def duties(membership: CircleMembership) -> tuple[Duty, ...]:
     own = roster.member(membership.identity.device)
     if own is None or not own.may_read:
         return ()
+    if may_succeed(roster.members, own.device) and not roster.waiting:
+        return (Duty(DutyKind.SUCCEED, None, 0),)
     if roster.needs_rotation or membership.present_epoch is None:
         if roster.waiting:
             return ()
@@ -76,6 +83,8 @@ def fulfil(
     `new_epoch_secret` is 32 fresh random bytes. Raises `ConflictError` if the roster no
     longer allows the statement.
     """
+    if duty.kind is DutyKind.SUCCEED:
+        return make_admin(roster, author, AuthorKey(author.public_key))
     if duty.member is not None:
         return grant(roster, author, keys, duty.member)
     return rotate(roster, author, keys, new_epoch_secret)

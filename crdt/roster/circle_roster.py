@@ -6,6 +6,8 @@ would refuse the statement; nothing has changed then. To grant or rotate keys an
 rename members, use the functions of `crdt/roster/authoring.py`.
 """
 
+import unicodedata
+from collections import Counter
 from collections.abc import Mapping
 from typing import NamedTuple
 
@@ -16,11 +18,20 @@ from crdt.ids import AuthorKey, CircleId, DeviceId, SpaceId
 from crdt.keys.crypto import device_id
 from crdt.keys.identity import Identity, check_name
 from crdt.keys.space_keys import epoch_key
-from crdt.roster.authoring import add, grant, make_statement, remove, rename, rotate
+from crdt.roster.authoring import (
+    add,
+    grant,
+    make_statement,
+    refusal,
+    remove,
+    rename,
+    rotate,
+)
 from crdt.roster.circle_keys import CircleKeys, founder_identity, no_circle_keys
+from crdt.roster.circle_rules import successor
 from crdt.roster.epochs import seal_epoch_key
 from crdt.roster.roster import Roster
-from crdt.roster.rules import CircleAnchor, Member
+from crdt.roster.rules import CircleAnchor, Member, StatementFault
 from crdt.roster.statement import (
     Applicant,
     Statement,
@@ -30,6 +41,7 @@ from crdt.roster.statement import (
     statement_hash,
 )
 from crdt.roster.statement_kinds import (
+    Add,
     Epoch,
     FoundCircle,
     FoundGuestCircle,
@@ -46,7 +58,7 @@ __all__ = [
     "CircleAnchor",
     "Invited",
     "ReadingRelay",
-    "alias",
+    "aliases",
     "apply_to_circle",
     "circle_name",
     "circle_preset",
@@ -54,10 +66,12 @@ __all__ = [
     "found_circle",
     "founding_of",
     "grant",
+    "heir",
     "invitations",
     "invite",
     "is_present",
     "leave",
+    "make_admin",
     "person",
     "present_founders",
     "present_members",
@@ -187,6 +201,23 @@ def remove_person(
     )
 
 
+def make_admin(roster: Roster, author: Identity, person: AuthorKey) -> bytes:
+    """Return the statement that makes a member an admin: their addition, repeated."""
+    bodies = (each.body for each in roster.statements)
+    for body in bodies:
+        if isinstance(body, Add) and body.public_key == person:
+            as_admin = msgspec.structs.replace(body, role=Role.ADMIN)
+            return make_statement(roster, author, as_admin)
+    raise refusal(StatementFault.UNKNOWN_PERSON)
+
+
+def heir(roster: Roster, admin: AuthorKey) -> AuthorKey | None:
+    """Return who becomes admin when `admin` leaves; None if nobody has to."""
+    found = successor(roster.members)
+    is_last = present_founders(roster) == (admin,)
+    return _author(roster, found) if is_last and found is not None else None
+
+
 def vouch(roster: Roster, author: Identity, person: AuthorKey) -> bytes:
     """Return the statement that a member is a person independent of their inviter."""
     return make_statement(roster, author, Vouch(device_id(person)))
@@ -244,10 +275,22 @@ def person(roster: Roster, author: AuthorKey) -> Member | None:
     return roster.member(device_id(author))
 
 
-def alias(roster: Roster, author: AuthorKey) -> str | None:
-    """Return the alias of a present or former member, or None."""
-    member = person(roster, author)
-    return None if member is None else member.alias
+def aliases(roster: Roster) -> dict[AuthorKey, str]:
+    """Return the names to show for all present and former members.
+
+    An alias that another present member has too is followed by the start of the id.
+    """
+    folded = {
+        each: " ".join(unicodedata.normalize("NFKC", each.alias).casefold().split())
+        for each in roster.members.values()
+    }
+    taken = Counter(name for each, name in folded.items() if not each.is_removed)
+    names = {}
+    for each, name in folded.items():
+        is_unique = taken[name] == (0 if each.is_removed else 1)
+        suffix = "" if is_unique else f" ({each.public_key.hex()[:6]})"
+        names[AuthorKey(each.public_key)] = each.alias + suffix
+    return names
 
 
 def is_present(roster: Roster, author: AuthorKey) -> bool:

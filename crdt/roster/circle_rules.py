@@ -25,6 +25,7 @@ from crdt.roster.statement_kinds import (
     ExtendCut,
     FoundCircle,
     Grant,
+    KeepDecisions,
     Leave,
     Remove,
     RemoveByEscrow,
@@ -75,6 +76,8 @@ def judge_in_circle(
             if not author.may_admit:
                 return StatementFault.NO_AUTHORITY
             return _judge_presence(vouched, members)
+        case KeepDecisions():
+            return None if author.may_admit else StatementFault.NO_AUTHORITY
         case Rename(device=device):
             return None if device == author.device else StatementFault.NO_AUTHORITY
         case Grant(device=device, keys=keys):
@@ -87,6 +90,26 @@ def judge_in_circle(
             return None
         case _:
             assert_never(body)
+
+
+def successor(members: Members) -> DeviceId | None:
+    """Return the member who becomes admin if there is none: the earliest to join."""
+    present = (each for each in members.values() if not each.is_removed)
+    return next((each.device for each in present if not each.may_admit), None)
+
+
+def may_succeed(members: Members, device: DeviceId) -> bool:
+    """Whether a member may make themselves admin, as the circle has none."""
+    has_admin = any(each.may_admit for each in members.values())
+    return not has_admin and successor(members) == device
+
+
+def needs_admin(statement: Statement) -> bool:
+    """Whether only an admin can make this statement about a circle."""
+    body = statement.body
+    if isinstance(body, Add):
+        return body.role is Role.ADMIN and body.public_key != statement.author_key
+    return isinstance(body, Remove | Vouch | KeepDecisions)
 
 
 def _is_for_space(body: StatementBody) -> bool:
@@ -117,10 +140,13 @@ def _judge_invitation(
 ) -> StatementFault | None:
     if body.role not in {Role.ADMIN, Role.WRITER}:
         return StatementFault.FOREIGN_KIND
-    if body.role is Role.ADMIN and not author.may_admit:
+    person, is_as_admin = device_id(body.public_key), body.role is Role.ADMIN
+    succeeds = person == author.device and may_succeed(members, person)
+    if is_as_admin and not (author.may_admit or succeeds):
         return StatementFault.NO_AUTHORITY
-    if device_id(body.public_key) in members:
-        return StatementFault.KNOWN_PERSON
+    if (known := members.get(person)) is not None:
+        is_promotion = is_as_admin and not (known.is_removed or known.may_admit)
+        return None if is_promotion else StatementFault.KNOWN_PERSON
     return StatementFault.FULL_CIRCLE if len(readers(members)) >= MAX_PERSONS else None
 
 

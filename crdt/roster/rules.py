@@ -26,6 +26,7 @@ from crdt.roster.statement_kinds import (
     ExtendCut,
     FoundCircle,
     Grant,
+    KeepDecisions,
     Leave,
     Remove,
     RemoveByEscrow,
@@ -185,7 +186,7 @@ def judge(
     body = statement.body
     if isinstance(body, Enrol):
         return _judge_enrolment(anchor, statement.author, body, members)
-    if isinstance(body, FoundCircle | Vouch | Leave | RemoveDevices):
+    if isinstance(body, FoundCircle | Vouch | Leave | RemoveDevices | KeepDecisions):
         return StatementFault.FOREIGN_KIND
     author = members.get(statement.author)
     if author is None:
@@ -261,7 +262,11 @@ def apply_statements(
     for statement in in_effect:
         newcomer = _newcomer(statement)
         if newcomer is not None:
-            after.setdefault(newcomer.device, newcomer)
+            first = after.setdefault(newcomer.device, newcomer)
+            # In a circle, a repeated addition promotes a member.
+            is_person = isinstance(first.name, str)
+            if is_person and newcomer.role is Role.ADMIN:
+                after[first.device] = replace(first, role=Role.ADMIN)
     for statement in void:
         newcomer = _newcomer(statement)
         if newcomer is not None:

@@ -265,6 +265,15 @@ class RemoveDevices(
     """The ids of the devices that stay, sorted. Others that those paired go too."""
 
 
+class KeepDecisions(
+    msgspec.Struct, frozen=True, array_like=True, forbid_unknown_fields=True, tag=18
+):
+    """An admin keeps in force the decisions of an admin who leaves or is removed."""
+
+    records: bytes
+    """Moderation records; encrypted, unless a relay may read the circle."""
+
+
 type StatementBody = (
     Enrol
     | Add
@@ -284,4 +293,5 @@ type StatementBody = (
     | Leave
     | SplitDevice
     | RemoveDevices
+    | KeepDecisions
 )

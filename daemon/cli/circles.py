@@ -84,7 +84,7 @@ def chosen_member(circle: Document, text: str) -> Document:
     found = [
         each
         for each in circle["members"]
-        if each["alias"] == text
+        if text in (each["alias"], each["alias"].removesuffix(f" ({each['id'][:6]})"))
         or (len(text) >= _LEAST_PREFIX and each["id"].startswith(text.lower()))
     ]
     if not found:

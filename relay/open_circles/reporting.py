@@ -85,7 +85,7 @@ async def read_texts(
 ) -> list[ToldText]:
     """Return the live contributions of the members, including hidden ones."""
     rows = await connection.fetch(
-        "SELECT contribution_id, author_id, text FROM contribution"
+        "SELECT contribution_id, author_id, text, reference FROM contribution"
         " WHERE circle_id = $1 AND text <> ''",
         circle,
     )

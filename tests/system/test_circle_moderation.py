@@ -74,8 +74,32 @@ def founded(ending, folder, relay):
     for each in others:
         warned = each.run("circle", "join", ticket, "--accept-open", "--accept-map")
         assert "anybody with a link" in " ".join(warned.stderr.split())
+        assert "--accept-guests" in warned.stderr
         assert each.json("circle", "join", ticket, "--accept-guests")["has_guests"]
     return Circle(made["id"], daemons)
+
+
+def hand_over(circle, relay, text):
+    """Ada hides a text, opens a round and leaves. Her own text keeps its vote, and the
+    hidden one stays hidden under a new title.
+    """
+    ada, ben, cleo = (CommandLine(each.home) for each in circle.members)
+    ada.run("circle", "hide", text["id"])
+    circle.members[0].api.request("PUT", f"{circle.route}/guests", {"is_open": True})
+    ada.json("circle", "make-admin", circle.get(2)["me"], "--yes")
+    ada.json("circle", "leave", "--yes")
+    circle.members[0] = circle.members[2]
+    circle.members[1].api.put_node("mill", "The old mill must go")
+    ben.json("publish", "mill", "--yes")
+    wait_until(lambda: circle.get(0)["counts"]["members"] == 2)
+    wait_until(
+        lambda: "must go" in cleo.run("circle", "contributions", "--hidden").stdout
+    )
+    agreed(circle, relay, hidden=1, texts=2, votes=2)
+    assert (circle.get(0)["is_admin"], circle.get(0)["question"]) == (
+        True,
+        QUESTION,
+    )
 
 
 def test_all_agree_before_and_after_hiding():
@@ -128,3 +152,5 @@ def test_all_agree_before_and_after_hiding():
         changed = ada.json("circle", "question", "--description", "")
         assert (changed["question"], changed["description"]) == (QUESTION, "")
         assert agreed(circle, relay)[1] != before[1]
+
+        hand_over(circle, relay, text)

@@ -12,6 +12,7 @@ from consensus.records.vote import Choice
 from consensus.rule.parameters import Preset
 from crdt.errors import InvalidError
 from crdt.ids import AuthorKey
+from crdt.roster.circle_roster import heir
 from daemon.api.circles import shapes
 from daemon.api.models import fitting_model
 from daemon.api.routing import Call, json_response, route
@@ -195,6 +196,18 @@ async def post_vouch(call: Call) -> web.Response:
     return json_response(await circle_document(call, circle))
 
 
+@route(
+    "POST /v1/circles/{id}/members/{person}/admin",
+    "Make a member an admin",
+    {200: shapes.CircleDocument},
+)
+async def post_circle_admin(call: Call) -> web.Response:
+    """Give a member all rights of a founder, permanently. Only an admin can."""
+    circle = circle_of(call)
+    await circle.make_admin(named_member(call))
+    return json_response(await circle_document(call, circle))
+
+
 def circle_of(call: Call) -> Circle:
     """Return the circle that the path names, or raise `NotFoundError`."""
     return call.service.circles.circle(call.path["id"])
@@ -210,6 +223,7 @@ async def circle_document(call: Call, circle: Circle) -> shapes.CircleDocument:
     me = view.member(view.author)
     live = await circle.records.live_counts()
     moderation = circle.records.sets.moderation
+    successor = heir(circle.records.roster, view.author)
     return shapes.CircleDocument(
         id=view.id.hex(),
         name=view.name,
@@ -241,9 +255,8 @@ async def circle_document(call: Call, circle: Circle) -> shapes.CircleDocument:
         shows_guest_votes=_shows_guest_votes(circle),
         new_posts=len(circle.records.arrivals.unseen()) if circle.is_active else 0,
         new_replies=len(circle.records.replies.news()) if circle.is_active else 0,
-        is_only_admin=circle.records.sets.founders
-        == {view.author}
-        != circle.records.members,
+        is_only_admin=successor is not None,
+        successor=None if successor is None else circle.alias(successor),
         has_votes=any(
             each.choice is not Choice.WITHDRAW or PASS_MARK in each.names
             for each in circle.records.sets.votes
@@ -275,7 +288,7 @@ def _counts(
     return shapes.CountsDocument(
         members=len(present),
         contributions=sum(live.get(author, 0) for author in present),
-        mine=live.get(view.author, 0),
+        mine=live.get(view.author, 0) if view.author in present else 0,
         votes=view.votes,
         consensus=None if known is None else len(known),
         hidden=view.hidden,

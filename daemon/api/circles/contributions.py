@@ -11,10 +11,11 @@ from aiohttp import web
 from msgspec.structs import replace
 
 from consensus.opinions.report import Opinions
-from consensus.records.contribution import Contribution, epoch_start_ms
+from consensus.records.contribution import Contribution, epoch_start_ms, shown_since_ms
 from consensus.records.excerpt import Excerpt
 from consensus.records.moderation import AcceptText, guest_text_id
 from consensus.rule.result import ConsensusNode
+from crdt.circle_records.items import ItemKind
 from crdt.errors import ConflictError
 from crdt.ids import AuthorKey, check_key
 from crdt.store.phones import Phone
@@ -143,7 +144,8 @@ async def list_contributions(
     listed = ledger.own if query.mine else partial(ledger.everything, is_bare=True)
     told: list[_Listed] = [*await listed(circle.records)]
     if not query.mine:
-        told += _accepted_texts(circle, call.service.publishing.wall_ms())
+        now_ms = call.service.publishing.wall_ms()
+        told += [*_accepted_texts(circle, now_ms), *_kept_posts(circle, now_ms)]
     opinions = await call.service.bridge.reporting.opinions(circle)
     found = await asyncio.to_thread(
         _chosen,
@@ -176,6 +178,16 @@ def _accepted_texts(circle: Circle, now_ms: int) -> list[_GuestText]:
         if isinstance(record.decision, AcceptText)
     }
     return [_GuestText(guest_text_id(text), text, ms) for text, ms in since.items()]
+
+
+def _kept_posts(circle: Circle, now_ms: int) -> list[PublishedText]:
+    """Return the posts of former admins that stay in the guests' round."""
+    sets = circle.records.sets
+    return [
+        PublishedText(each, None, shown_since_ms(each.epoch, now_ms))
+        for each in sets.moderation.kept_posts
+        if each.id not in sets.maps[ItemKind.CONTRIBUTION]
+    ]
 
 
 def _told(text: _Listed) -> Contribution | _GuestText:

@@ -3,14 +3,13 @@
 import msgspec
 from aiohttp import web
 
-from consensus.records.moderation import HideText
 from daemon.api.circles.circles import circle_document, circle_of
 from daemon.api.circles.opinions import IdDigits, named_text
 from daemon.api.circles.shapes import CircleDocument
 from daemon.api.routing import Call, json_response, route
 from daemon.api.shapes import Request
 from daemon.circles.publishing.question import question_of
-from daemon.circles.records.deciding import check_founder
+from daemon.circles.records.deciding import check_founder, hiding
 
 
 class CircleQuestionContent(Request, frozen=True):
@@ -69,6 +68,7 @@ async def post_hidden(call: Call, body: HidingContent) -> web.Response:
     texts = opinions.texts | opinions.hidden
     id_ = await named_text(call, circle, texts, body.contribution)
     if body.hidden != (id_ in opinions.hidden):
-        await circle.records.decide(HideText(id_, body.hidden))
+        decisions = hiding(circle.records.sets, id_, is_hidden=body.hidden)
+        await circle.records.decide(*decisions)
     await bridge.refresh(circle)
     return json_response(HidingDocument(id_.hex(), texts[id_].text, body.hidden))

@@ -190,7 +190,9 @@ class CircleDocument(WithMessages, frozen=True):
     new_replies: int = 0
     """Number of unseen replies to posts that this person wrote or replied to."""
     is_only_admin: bool = False
-    """Whether this person's leaving would leave the other members without an admin."""
+    """Whether this person is the only admin, and there are other members."""
+    successor: str | None = None
+    """The alias of the member who becomes admin if the only admin leaves."""
     has_votes: bool = False
     """Whether a member has a vote that is not withdrawn."""
     connecting: bool = False

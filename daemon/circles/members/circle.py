@@ -21,11 +21,12 @@ from crdt.errors import ConflictError, InvalidError, NotFoundError
 from crdt.ids import AuthorKey, CircleId
 from crdt.keys.crypto import KEY_BYTES
 from crdt.roster.circle_roster import (
-    alias,
+    aliases,
     circle_name,
     decode_founding,
     invitations,
     leave,
+    make_admin,
     person,
     reading_relay,
     remove_person,
@@ -46,6 +47,8 @@ from daemon.circles.members.overview import CircleView, circle_view
 from daemon.circles.members.participation import Participation, ParticipationDeps
 from daemon.circles.members.ticket_topics import TicketTopics
 from daemon.circles.records.changes import RecordsChange
+from daemon.circles.records.deciding import check_founder
+from daemon.circles.records.migrations.hidden_posts import hide_by_reference
 from daemon.circles.records.post_language import PostLanguage
 from daemon.circles.records.records import CircleRecords
 from daemon.circles.records.store import CircleStore
@@ -103,6 +106,7 @@ class Circle:
         self.consensus: Final = self._new_consensus()
         self._hidden = records.sets.moderation.hidden
         """The ids of hidden posts, which the consensus excludes."""
+        self._aliases = aliases(records.roster)
         records.on_change(self._on_change)
 
     @property
@@ -138,7 +142,7 @@ class Circle:
 
     def alias(self, author: AuthorKey) -> str:
         """Return the name of a present or former member."""
-        return alias(self.records.roster, author) or f"member-{author.hex()[:4]}"
+        return self._aliases.get(author) or f"member-{author.hex()[:4]}"
 
     def invitations(self) -> Mapping[Author, InvitedMember]:
         """Return who invited each present or former member."""
@@ -151,6 +155,7 @@ class Circle:
         """Sync the circle while this person is a member; run until cancelled."""
         async with self.consensus:
             if not self._has_left:
+                await hide_by_reference(self.records)
                 async with (
                     self.participation,
                     self.sharing or nullcontext(),
@@ -203,11 +208,24 @@ class Circle:
         """
         self._check_member(member)
         secret = self._deps.participation.clocks.randomness(KEY_BYTES)
-        await self.records.add_statement(
+        await self.records.end_membership(
+            member,
             lambda roster, author, keys: remove_person(
                 roster, author, keys, member, secret
-            )
+            ),
         )
+
+    async def make_admin(self, member: AuthorKey) -> None:
+        """Make a member an admin for good, unless they are one.
+
+        Raises `NotFoundError` or `ConflictError`.
+        """
+        self._check_member(member)
+        check_founder(self.records.sets, self.records.author)
+        if member not in self.records.sets.founders:
+            await self.records.add_statement(
+                lambda roster, author, _: make_admin(roster, author, member)
+            )
 
     async def vouch(self, member: AuthorKey) -> None:
         """Vouch for a member, who then counts as if a founder had invited them.
@@ -223,8 +241,8 @@ class Circle:
         """Leave for good. Raises `ConflictError` if this person is gone already."""
         if not self.is_active:
             raise ConflictError(_NOT_IN_IT)
-        await self.records.add_statement(
-            lambda roster, author, _: leave(roster, author)
+        await self.records.end_membership(
+            self.records.author, lambda roster, author, _: leave(roster, author)
         )
         self._deps.participation.announce()
 
@@ -311,6 +329,7 @@ class Circle:
             self.consensus.reload()
         self.consensus.put(change.contributions)
         if change.are_members_changed:
+            self._aliases = aliases(self.records.roster)
             self.consensus.members_changed()
             self._ticket_topics.check_now()
         self.participation.changed(change)

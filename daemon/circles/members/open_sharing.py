@@ -341,8 +341,7 @@ def check_accepted(
             "This circle admits guests: its founders can let anybody with a link read"
             " all posts in it and vote on them. The relay at {relay} reads all posts,"
             " votes and pseudonyms in it, and shows them to everybody who knows the"
-            " circle's id. Nobody can take that back later. Nothing was sent yet. To"
-            " accept that, join with --accept-guests.",
+            " circle's id. Nobody can take that back later. Nothing was sent yet.",
             relay=reader.address,
         )
         raise ConflictError(message, "accepts_guests")
@@ -353,7 +352,7 @@ def check_accepted(
             " relay reads all posts, votes and pseudonyms in it. It shows everybody"
             " the circle's name, and one member's post for each topic, with the"
             " numbers of people and votes. Nobody can take that back later. Nothing"
-            " was sent yet. To accept that, join with --accept-map.",
+            " was sent yet.",
             relay=reader.address,
         )
         raise ConflictError(message, "accepts_map")
@@ -362,8 +361,7 @@ def check_accepted(
             "circle_join.open_warning",
             "This circle is public: the relay at {relay} reads all posts, votes and"
             " pseudonyms in it, and shows them to everybody who knows the circle's id."
-            " Nobody can take that back later. Nothing was sent yet. To accept that,"
-            " join with --accept-open.",
+            " Nobody can take that back later. Nothing was sent yet.",
             relay=reader.address,
         )
         raise ConflictError(message, "accepts_reader")

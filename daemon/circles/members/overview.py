@@ -1,6 +1,6 @@
 """Describes a circle's members, records and sync status."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import Literal
 
 import msgspec
@@ -8,7 +8,13 @@ import msgspec
 from consensus.rule.parameters import PRESETS, Preset
 from crdt.circle_records.items import ItemKind
 from crdt.ids import AuthorKey, CircleId
-from crdt.roster.circle_roster import circle_name, circle_preset, founding_of, person
+from crdt.roster.circle_roster import (
+    aliases,
+    circle_name,
+    circle_preset,
+    founding_of,
+    person,
+)
 from crdt.roster.rules import Member
 from daemon.circles.members.open_sharing import OpenSharing
 from daemon.circles.members.participation import Participation
@@ -87,7 +93,10 @@ def circle_view(
     own = person(roster, records.author)
     is_removed = own is not None and own.is_removed
     moderation, held = records.sets.moderation, records.sets.maps[ItemKind.CONTRIBUTION]
-    hidden = [each for each in map(held.find, moderation.hidden) if each is not None]
+    live = filter(records.arrivals.is_live, moderation.hidden)
+    hidden = [each for each in map(held.find, live) if each is not None]
+    of_round = {*moderation.accepted, *(each.id for each in moderation.kept_posts)}
+    names = aliases(roster)
     return CircleView(
         id=records.circle,
         name=circle_name(roster),
@@ -95,7 +104,7 @@ def circle_view(
         state="left" if is_left else "removed" if is_removed else "active",
         author=records.author,
         members=[
-            _member_view(records, participation, member, founder)
+            _member_view(records, participation, member, founder, names)
             for member in roster.members.values()
         ],
         contributions=contributions.count,
@@ -107,7 +116,7 @@ def circle_view(
         cause=found.cause,
         fix=found.fix,
         sync=found.state,
-        hidden=len(hidden) + len(moderation.hidden & moderation.accepted.keys()),
+        hidden=len({each.name.id for each in hidden} | moderation.hidden & of_round),
         own_hidden=sum(each.author == records.author for each in hidden),
         is_connecting=found == CONNECTING,
     )
@@ -158,7 +167,11 @@ def _refused(
 
 
 def _member_view(
-    records: CircleRecords, participation: Participation, member: Member, founder: bytes
+    records: CircleRecords,
+    participation: Participation,
+    member: Member,
+    founder: bytes,
+    names: Mapping[AuthorKey, str],
 ) -> MemberView:
     author = AuthorKey(member.public_key)
     inviter = None if member.inviter is None else records.roster.member(member.inviter)
@@ -168,7 +181,7 @@ def _member_view(
     is_founder, is_admin = author == founder, member.may_admit
     return MemberView(
         author=author,
-        alias=member.alias,
+        alias=names[author],
         is_me=author == records.author,
         role="founder" if is_founder else "admin" if is_admin else "member",
         inviter=None if inviter is None else AuthorKey(inviter.public_key),

@@ -163,8 +163,7 @@ class NotePosting:
     ) -> Answer:
         """Run a query on this person's posts and notes, in another thread."""
         published = await self._ledger.own(records)
-        ids = [each.contribution.id for each in published]
-        excerpts, whole = await records.excerpts(ids), await records.whole_notes(ids)
+        excerpts, whole = await records.own_texts([e.contribution for e in published])
         fields = await self._graph.read(lambda reader: reader.shared_state())
         held = records.sets.maps[ItemKind.CONTRIBUTION].entries_of(records.author)
         live = {each.contribution.reference for each in published}

@@ -7,10 +7,16 @@ from collections.abc import Iterable
 from typing import Final
 
 from consensus.circle_sets.sets import RecordSets
+from consensus.records.contribution import Contribution
 from consensus.records.moderation import (
     DECISIONS_OF_A_FOUNDER,
     Decision,
+    HidePost,
+    HideText,
+    KeepPost,
+    ModerationRecord,
     decide,
+    newest_by_slot,
     sign_moderation,
     slot_of,
 )
@@ -57,10 +63,44 @@ def signed_decisions(
         )
         raise ConflictError(message)
     key, contents = identity.author.signing_key(), []
+    rivals = newest_by_slot(sets.moderation_records)
     for slot, decision in by_slot.items():
-        rivals = (held.get(founder, slot) for founder in sets.founders)
-        largest = max((each.sequence for each in rivals if each), default=0)
+        largest = rivals[slot].sequence if slot in rivals else 0
         sequence = next_vote_sequence(largest, now_ms)
         record = decide(identity.circle, author, sequence, decision)
         contents.append(record.encoded + sign_moderation(key, record))
     return contents
+
+
+def hiding(sets: RecordSets, text_id: bytes, *, is_hidden: bool) -> list[Decision]:
+    """Return the decisions that hide a post or another text, or show it again."""
+    post = sets.maps[ItemKind.CONTRIBUTION].find(text_id)
+    by_id = HideText(text_id, is_hidden)
+    if post is None:
+        return [by_id]
+    by_slot = HidePost(post.author, post.slot, is_hidden)
+    is_hidden_by_id = slot_of(by_id) in newest_by_slot(sets.moderation_records)
+    return [by_slot, by_id] if is_hidden_by_id and not is_hidden else [by_slot]
+
+
+def decisions_to_keep(
+    sets: RecordSets, founder: AuthorKey, posts: Iterable[Contribution], now_ms: int
+) -> list[ModerationRecord]:
+    """Return the records that must stay in force when a founder goes.
+
+    `posts` are the founder's. They stay in a guests' round, or its votes would be lost.
+    """
+    circle, records = sets.membership.circle, sets.moderation_records
+    going = {each.id for each in sets.decisions_of(founder)}
+    staying = newest_by_slot(each for each in records if each.id not in going)
+    kept = []
+    for slot, record in newest_by_slot(records).items():
+        if record.id in going:
+            # Nobody could ever replace a decision with the largest sequence.
+            enough = max(now_ms, staying[slot].sequence + 1 if slot in staying else 0)
+            sequence = min(record.sequence, enough)
+            kept.append(decide(circle, record.author, sequence, record.decision))
+    if sets.moderation.guest_round is not None:
+        shown = (each for each in posts if each.is_live and each.id in sets.visible)
+        kept += (decide(circle, founder, now_ms, KeepPost(e.encoded)) for e in shown)
+    return kept

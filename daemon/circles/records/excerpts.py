@@ -99,6 +99,31 @@ class StoredTexts:
         found = await self._read(posts, ItemKind.WHOLE_NOTE, _whole_note)
         return {each.post: each.text for each in found}
 
+    async def own(
+        self, posts: Sequence[Contribution]
+    ) -> tuple[dict[bytes, Excerpt], dict[bytes, str]]:
+        """Return the excerpts and whole notes of this person's live posts, hidden ones
+        too, by the id of the post.
+        """
+        circle, author = self._identity.circle, self._identity.author_key
+        ids = {each.reference: each.id for each in posts}
+
+        def read[Text: (Excerpt, WholeNote)](
+            connection: Connection, kind: ItemKind, decode: Callable[[bytes], Text]
+        ) -> list[Text]:
+            found = read_contents_in(connection, circle, kind, author, ids)
+            texts = ((slot, decode(content)) for slot, content in found.items())
+            return [text for slot, text in texts if text.post == ids[slot]]
+
+        excerpts = await self._store.read(lambda e: read(e, ItemKind.EXCERPT, _excerpt))
+        notes = await self._store.read(
+            lambda e: read(e, ItemKind.WHOLE_NOTE, _whole_note)
+        )
+        return (
+            {each.post: each for each in excerpts if not each.is_empty},
+            {each.post: each.text for each in notes},
+        )
+
     async def put(self, drafts: Iterable[ExcerptDraft], now_ms: int) -> None:
         """Sign and store changed drafts. Their posts must be live and the user's."""
         by_slot = {each.post.reference: each for each in drafts}

@@ -31,6 +31,7 @@ from typing import Final
 from msgspec.structs import replace
 
 from consensus.circle_sets.forms import FORMS
+from consensus.circle_sets.handover import keeping
 from consensus.circle_sets.sets import MAX_QUARANTINED, RecordSets
 from consensus.circle_sets.validation import (
     RecordFault,
@@ -60,12 +61,19 @@ from crdt.errors import ConflictError, NotFoundError, StoreError
 from crdt.ids import AuthorKey, CircleId, DeviceId, NodeKey
 from crdt.keys.crypto import SIGNATURE_BYTES
 from crdt.keys.identity import Identity
+from crdt.roster.authoring import make_statement
 from crdt.roster.circle_keys import CircleIdentity, CircleKeys, encode_circle_keys
 from crdt.roster.circle_membership import CircleMembership
-from crdt.roster.circle_roster import circle_preset, present_founders, present_members
+from crdt.roster.circle_roster import (
+    circle_preset,
+    heir,
+    make_admin,
+    present_founders,
+    present_members,
+)
 from crdt.roster.membership import OwnStatement
 from crdt.roster.roster import MAX_STATEMENTS_OF_AN_AUTHOR, Roster
-from crdt.roster.statement import statement_hash
+from crdt.roster.statement import decode_statement, statement_hash
 from crdt.store.circles.arrivals import read_arrivals, write_arrivals
 from crdt.store.circles.circle_items import (
     count_large_items,
@@ -85,7 +93,7 @@ from crdt.store.circles.circles import write_circle_keys, write_circle_statement
 from crdt.store.database import Connection
 from daemon.circles.records.arrivals import PostArrivals
 from daemon.circles.records.changes import KeepResult, RecordsChange, entered
-from daemon.circles.records.deciding import signed_decisions
+from daemon.circles.records.deciding import decisions_to_keep, signed_decisions
 from daemon.circles.records.excerpts import ExcerptDraft, StoredTexts
 from daemon.circles.records.replies import StoredReplies
 from daemon.circles.records.replying import OwnReplies
@@ -269,6 +277,12 @@ class CircleRecords:
         """Return the excerpts of live posts that are not hidden, by post id."""
         return await self._texts.excerpts(posts)
 
+    async def own_texts(
+        self, posts: Sequence[Contribution]
+    ) -> tuple[dict[bytes, Excerpt], dict[bytes, str]]:
+        """Return the excerpts and whole notes of the user's posts, hidden ones too."""
+        return await self._texts.own(posts)
+
     async def whole_notes(self, posts: Iterable[bytes]) -> dict[bytes, str]:
         """Return the whole notes of live posts that are not hidden, by post id."""
         return await self._texts.whole_notes(posts)
@@ -428,6 +442,32 @@ class CircleRecords:
         # Use a thread, because evaluating a large roster is slow.
         after = await asyncio.to_thread(self.membership.with_own_statement, write)
         return await self._change_membership(after)
+
+    @serial
+    async def end_membership(
+        self,
+        member: AuthorKey,
+        write: Callable[[Roster, Identity, CircleKeys], OwnStatement[CircleKeys]],
+    ) -> None:
+        """Like `add_statement`, for the statement by which `member` leaves or is
+        removed. An admin's decisions stay in force, and the last one gets a successor.
+        """
+        records, clocks = [], self._clocks
+        if member in self.sets.founders:
+            posts = await self.contributions(member)
+            records = decisions_to_keep(self.sets, member, posts, clocks.wall_ms())
+
+        def stated(after: CircleMembership) -> CircleMembership:
+            if (successor := heir(after.roster, member)) is not None:
+                after = after.with_own_statement(
+                    lambda roster, author, _: make_admin(roster, author, successor)
+                )
+            for body in keeping(after, records, clocks.randomness):
+                made = make_statement(after.roster, after.identity, body)
+                after = after.with_statements([decode_statement(made)])
+            return after.with_own_statement(write)
+
+        await self._change_membership(await asyncio.to_thread(stated, self.membership))
 
     @serial
     async def keep(

@@ -61,13 +61,13 @@ interface MemberProps {
 function Member({ circle, member, onStep }: MemberProps) {
   const { alias, is_me, role, state, vouched, online, contributions } = member;
   const isThere = state === "member";
-  const mayDecide = abilities.canAdminister && circle.is_admin && isThere && !is_me && role !== "founder";
+  const mayDecide = abilities.canAdminister && circle.is_admin && isThere && !is_me;
   return (
     <li class={isThere ? "circle-member" : "circle-member circle-member-gone"}>
       <span class={online || is_me ? "circle-presence circle-presence-on" : "circle-presence"} aria-hidden="true" />
       <div>
         <strong dir="auto">{alias}</strong> {is_me && <small>{texts.circles.you}</small>}{" "}
-        {isThere && role === "admin" && <small>{texts.circles.admin}</small>}
+        {isThere && role !== "member" && <small>{texts.circles.admin}</small>}
         <p class="faint">
           {cameBy(circle, member)} {isThere && texts.circles.toldCount(contributions)}{" "}
           {isThere && !is_me && (online ? texts.circles.linked : texts.circles.away)}
@@ -75,7 +75,12 @@ function Member({ circle, member, onStep }: MemberProps) {
       </div>
       {mayDecide && (
         <span class="circle-member-ways">
-          {!vouched && <Button onClick={() => onStep(vouching(circle, member))}>{texts.circles.vouch}</Button>}
+          {!vouched && role !== "founder" && (
+            <Button onClick={() => onStep(vouching(circle, member))}>{texts.circles.vouch}</Button>
+          )}
+          {role === "member" && (
+            <Button onClick={() => onStep(promoting(circle, member))}>{texts.circles.makeAdmin}</Button>
+          )}
           <Button onClick={() => onStep(removing(circle, member))}>{texts.circles.remove}</Button>
         </span>
       )}
@@ -102,19 +107,35 @@ function vouching({ id }: CircleDocument, { id: person, alias }: MemberDocument)
   };
 }
 
-function removing({ id }: CircleDocument, { id: person, alias }: MemberDocument): Step {
+function promoting({ id }: CircleDocument, { id: person, alias }: MemberDocument): Step {
+  return {
+    title: texts.circles.makeThemAdmin(alias),
+    means: [texts.circles.adminMeans],
+    name: texts.circles.makeAdmin,
+    run: () => ask("POST /v1/circles/{id}/members/{person}/admin", { path: { id, person } }),
+  };
+}
+
+/** Returns what stays of an admin who leaves or is removed. */
+function staying({ has_guests }: CircleDocument): string[] {
+  return [texts.circles.decisionsStay, ...(has_guests ? [texts.circles.roundStays] : [])];
+}
+
+function removing(circle: CircleDocument, { id: person, alias, role }: MemberDocument): Step {
+  const { id } = circle;
   return {
     title: texts.circles.removeThem(alias),
-    means: texts.circles.removeMeans,
+    means: [...texts.circles.removeMeans, ...(role === "member" ? [] : staying(circle))],
     name: texts.circles.remove,
     run: () => ask("DELETE /v1/circles/{id}/members/{person}", { path: { id, person } }),
   };
 }
 
-function leaving({ id, name, is_only_admin }: CircleDocument): Step {
+function leaving(circle: CircleDocument): Step {
+  const { id, name, is_admin, successor } = circle;
   return {
     title: texts.circles.leaveThis(name),
-    means: [...(is_only_admin ? [texts.circles.onlyAdmin] : []), ...texts.circles.leaveMore],
+    means: [...(successor ? [texts.circles.onlyAdmin(name, successor)] : []), ...texts.circles.leaveMore, ...(is_admin ? staying(circle) : [])],
     name: texts.circles.leave,
     run: async () => {
       await ask("DELETE /v1/circles/{id}", { path: { id } });

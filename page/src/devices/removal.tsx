@@ -75,9 +75,15 @@ export function Removal({ space, device, onRemoved, onClose }: RemovalProps) {
             {words.leaveCircles}
           </label>
           {leaves && <p class="soft">{texts.circles.leaveMeans}</p>}
-          {leaves && circles.some((each) => each.is_only_admin) && (
-            <p class="soft">{texts.circles.onlyAdmin}</p>
-          )}
+          {leaves &&
+            circles.map(
+              ({ id, name, successor }) =>
+                successor && (
+                  <p key={id} class="soft">
+                    {texts.circles.onlyAdmin(name, successor)}
+                  </p>
+                ),
+            )}
         </>
       )}
     </Question>

@@ -832,7 +832,7 @@ export const de: Texts = {
     removeThem: (alias) => `${alias} endgültig entfernen?`,
     removeMeans: [
       "Alle Beiträge und Stimmen dieser Person verschwinden aus dem Kreis, für alle Mitglieder. Kopien, die Mitglieder gespeichert haben, bleiben.",
-      "Sie behält, was sie gelesen hat, und erhält keine neuen Beiträge. Unter diesem Namen kann sie nie wieder beitreten.",
+      "Sie behält, was sie gelesen hat, und erhält keine neuen Beiträge. Sie kann nie wieder beitreten.",
     ],
     invite: "Jemanden einladen",
     inviteMeans: "Wer die Einladung hat, kann beitreten und alles hier lesen. Schick sie nur denen, die du dabeihaben willst.",
@@ -848,11 +848,16 @@ export const de: Texts = {
     leaveThis: (circle) => `„${circle}“ endgültig verlassen?`,
     admin: "Admin",
     asAdmin: "Als Admin",
-    adminMeans: "Admins dürfen alles, was darf, wer den Kreis gegründet hat: etwa Mitglieder entfernen und Texte ausblenden. Wer schon Mitglied ist, kann es nicht mehr werden.",
-    onlyAdmin: "Außer dir ist niemand Admin. Ohne dich kann nie wieder jemand Mitglieder entfernen oder bestätigen oder Texte ausblenden. Du kannst vorher jemanden als Admin einladen.",
+    adminMeans: "Admins dürfen alles, was darf, wer den Kreis gegründet hat: etwa Mitglieder entfernen und Texte ausblenden. Das lässt sich nicht zurücknehmen.",
+    makeAdmin: "Zum Admin machen",
+    makeThemAdmin: (alias: string) => `${alias} zum Admin machen?`,
+    decisionsStay: "Entscheidungen eines Admins bleiben gültig, etwa die Frage und ausgeblendete Beiträge.",
+    roundStays: "Eine Runde für Gäste läuft weiter. Die Titel der Beiträge eines Admins bleiben darin, mit ihren Stimmen.",
+    onlyAdmin: (circle: string, heir: string) =>
+      `Außer dir ist in ${circle} niemand Admin, deshalb wird ${heir} Admin. Du kannst vorher jemand anderen zum Admin machen.`,
     leaveMore: [
       "Alle deine Beiträge und Stimmen verschwinden aus dem Kreis, für alle Mitglieder. Deine Notizen bleiben, ebenso Kopien, die Mitglieder gespeichert haben.",
-      "Du erhältst keine neuen Beiträge und kannst unter diesem Namen nie wieder beitreten.",
+      "Du erhältst keine neuen Beiträge und kannst nie wieder beitreten.",
     ],
     leftNow: (circle) => `Du hast „${circle}“ verlassen.`,
     enter: {

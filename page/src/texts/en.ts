@@ -830,7 +830,7 @@ export const en = {
     removeThem: (alias: string) => `Remove ${alias} permanently?`,
     removeMeans: [
       "All their posts and votes disappear from the circle, for every member. Copies that members saved remain.",
-      "They keep what they have read, and receive no new posts. They can never rejoin under this name.",
+      "They keep what they have read, and receive no new posts. They can never rejoin.",
     ],
     invite: "Invite someone",
     inviteMeans: "Anyone with the invitation can join and read everything here. Send it only to people you want in the circle.",
@@ -846,11 +846,16 @@ export const en = {
     leaveThis: (circle: string) => `Leave ${circle} permanently?`,
     admin: "Admin",
     asAdmin: "As admin",
-    adminMeans: "An admin has all rights of a founder, such as to remove members and hide texts. A member cannot become one later.",
-    onlyAdmin: "You are the only admin. Without you, nobody can ever remove or verify a member, or hide a text. You can first invite somebody as admin.",
+    adminMeans: "An admin has all rights of a founder, such as to remove members and hide texts. This cannot be undone.",
+    makeAdmin: "Make admin",
+    makeThemAdmin: (alias: string) => `Make ${alias} an admin?`,
+    decisionsStay: "An admin's decisions stay in force, such as the question and hidden posts.",
+    roundStays: "A round for guests goes on. The titles of an admin's posts stay in it, with their votes.",
+    onlyAdmin: (circle: string, heir: string) =>
+      `You are the only admin of ${circle}, so ${heir} becomes admin. You can first make somebody else an admin.`,
     leaveMore: [
       "All your posts and votes disappear from the circle, for every member. Your notes stay, and so do copies that members saved.",
-      "You receive no new posts, and can never rejoin under this name.",
+      "You receive no new posts, and can never rejoin.",
     ],
     leftNow: (circle: string) => `You have left ${circle}.`,
     enter: {

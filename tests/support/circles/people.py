@@ -27,6 +27,7 @@ from crdt.roster.circle_roster import (
     grant,
     invite,
     leave,
+    make_admin,
     remove_person,
     rename,
     rotate,
@@ -238,13 +239,13 @@ class Circle:
         new = epoch_key(self.secret())
         there = {each for each, member in roster.members.items() if member.may_read}
         match verb:
-            case "invites":
+            case "invites" | "promotes":
                 applicant = apply_to_circle(target, self.founding.space)
                 return Add(
                     applicant.public_key,
                     applicant.hpke_key,
                     applicant.name,
-                    Role(rest or "writer"),
+                    Role.ADMIN if verb == "promotes" else Role(rest or "writer"),
                     applicant.consent,
                 )
             case "grants":
@@ -286,6 +287,8 @@ class Circle:
                 return remove_person(
                     roster, identity, keys, self.key(whom), self.secret()
                 )
+            case "promotes":
+                return make_admin(roster, identity, self.key(whom))
             case "vouches":
                 return vouch(roster, identity, self.key(whom))
             case "leaves":

@@ -722,6 +722,7 @@ EXAMPLES: Final = {
         CIRCLE, document={"relay": "127.0.0.1:1"}, refusal=409
     ),
     "DELETE /v1/circles/{id}/members/{person}": Example(CIRCLE, refusal=422),
+    "POST /v1/circles/{id}/members/{person}/admin": Example(CIRCLE, refusal=422),
     "POST /v1/circles/{id}/members/{person}/vouch": Example(CIRCLE, refusal=422),
     "GET /v1/circles/{id}/preview/{key}": Example(CIRCLE, refusal=404),
     "GET /v1/circles/{id}/contributions": Example(CIRCLE),

@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 
 from crdt.ids import DeviceId
 from crdt.keys.crypto import device_id
-from crdt.roster.circle_rules import judge_in_circle
+from crdt.roster.circle_rules import judge_in_circle, needs_admin
 from crdt.roster.rules import (
     CircleAnchor,
     Members,
@@ -25,6 +25,7 @@ from crdt.roster.statement_kinds import (
     Remove,
     RemoveByEscrow,
     RemoveByPhrase,
+    Role,
     Rotate,
 )
 
@@ -93,7 +94,7 @@ class Model:
             if not isinstance(b.body, Enrol | FoundCircle | Leave)
             if not isinstance(b.body, RemoveByPhrase | RemoveByEscrow)
             for a in self.past(b)
-            if added(a) == b.author
+            if added(a) == b.author and self._gives_authority(a, b)
         }
         standing, fallen = set[Statement](), set[Statement]()
         while standing | fallen != known:
@@ -112,6 +113,9 @@ class Model:
 
     def makes_void(self, one: Statement, other: Statement) -> bool:
         """Whether `other` has no effect if `one` stands."""
+        is_succession = isinstance(other.body, Add) and added(other) == other.author
+        if is_succession and isinstance(one.body, Remove):
+            return one not in self.past(other) and other not in self.past(one)
         return (
             isinstance(one.body, Remove)
             and other.author == one.body.device
@@ -128,6 +132,11 @@ class Model:
         own = [self.depth(each) for each in additions if each.author == device]
         others = [self.depth(each) for each in additions if each.author != device]
         return min([*others, *([max(own)] if own else [])]), device
+
+    def _gives_authority(self, addition: Statement, statement: Statement) -> bool:
+        if isinstance(self.anchor, CircleAnchor) and needs_admin(statement):
+            return getattr(addition.body, "role", Role.ADMIN) is Role.ADMIN
+        return True
 
     def _is_right(
         self, statement: Statement, members: Members, epochs: set[bytes]

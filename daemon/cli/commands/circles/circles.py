@@ -39,7 +39,7 @@ from daemon.cli.output import (
 from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import items
 from daemon.cli.text import many, safe_line
-from daemon.client import Client, Document
+from daemon.client import Client, Document, ProblemError
 
 CIRCLE_COLUMNS: Final = (
     Column("name", wide=True),
@@ -60,6 +60,11 @@ _MEMBER_COLUMNS: Final = (
     Column("state", wide=True),
 )
 _JOIN_SECONDS: Final = 120.0
+_ACCEPT_OPTIONS: Final = {
+    "accepts_reader": "--accept-open",
+    "accepts_map": "--accept-map",
+    "accepts_guests": "--accept-guests",
+}
 _MAX_TICKET: Final = 8192
 _GUESTS: Final = "founders can let anybody with a link read all posts and vote"
 
@@ -251,7 +256,13 @@ def join(
         **({"accepts_map": True} if accept_map else {}),
         **({"accepts_guests": True} if accept_guests else {}),
     }
-    answer = client.call("POST", "/v1/circles/join", content)
+    try:
+        answer = client.call("POST", "/v1/circles/join", content)
+    except ProblemError as problem:
+        if (option := _ACCEPT_OPTIONS.get(problem.document.get("field", ""))) is None:
+            raise
+        detail = f"{problem} To accept that, join with {option}."
+        raise ProblemError({**problem.document, "detail": detail}) from None
     if session.as_json:
         print_json(answer)
         return
@@ -480,18 +491,24 @@ def leave(session: Session, *, which: str | None, yes: bool) -> None:
     """Leave CIRCLE permanently.
 
     All your posts and votes disappear from the circle. Your notes stay, and so do
-    copies that members saved. You cannot return under this pseudonym. If you are a
-    founder, your question is removed, and posts that you hid are shown again.
+    copies that members saved. You can never rejoin. What you decided as an admin stays
+    in force, and your posts' titles stay in a guests' round. If you are the only admin,
+    the member who joined first becomes admin.
     """
     client = session.client()
     chosen = chosen_circle(client, which)
     name = safe_line(chosen["name"])
     question = f"All your posts and votes will disappear. Leave {name} permanently?"
     if chosen.get("is_only_admin"):
+        heir = safe_line(chosen["successor"])
         warning = (
-            "You are the only admin. Without you, nobody can ever remove or verify a"
-            " member, or hide a text. To bring in another one first: fractality circle"
-            " invite --admin"
+            f"You are the only admin, so {heir} becomes admin."
+            " To choose somebody else first: fractality circle make-admin MEMBER"
+        )
+        click.echo(paragraph(warning), err=True)
+    if chosen.get("is_admin") and chosen.get("has_guests"):
+        warning = (
+            "If guests have a round, your posts' titles stay in it, with their votes."
         )
         click.echo(paragraph(warning), err=True)
     if not yes and not confirm(question):
@@ -515,7 +532,8 @@ def leave(session: Session, *, which: str | None, yes: bool) -> None:
 def remove(session: Session, *, member: str, circle: str | None, yes: bool) -> None:
     """Permanently remove MEMBER (an alias or an id) from a circle.
 
-    All their posts and votes disappear from the circle.
+    All their posts and votes disappear from the circle. What they decided as an admin
+    stays in force, and an admin's posts' titles stay in a guests' round.
     """
     client = session.client()
     chosen = chosen_circle(client, circle)
@@ -534,6 +552,31 @@ def remove(session: Session, *, member: str, circle: str | None, yes: bool) -> N
         f"Removed {name}. New posts are encrypted with a new key, which {name}"
         f" does not get. What {name} could read before stays readable."
     )
+
+
+@circle.command("make-admin", short_help="Make a member an admin.")
+@click.argument("member")
+@CIRCLE_OPTION
+@click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
+@pass_session
+def make_admin(session: Session, *, member: str, circle: str | None, yes: bool) -> None:
+    """Make MEMBER (an alias or an id) an admin of a circle, permanently.
+
+    An admin has all rights of the founder, and can remove any other member.
+    """
+    client = session.client()
+    chosen = chosen_circle(client, circle)
+    person = chosen_member(chosen, member)
+    name = safe_line(person["alias"])
+    question = f"An admin can remove anybody, even you. Make {name} one permanently?"
+    if not yes and not confirm(question):
+        click.echo("Nothing was changed.", err=True)
+        click.get_current_context().exit(Exit.FAILED)
+    answer = client.call("POST", circle_path(chosen, f"members/{person['id']}/admin"))
+    if session.as_json:
+        print_json(answer)
+        return
+    click.echo(f"{name} is an admin now.")
 
 
 @circle.command("vouch", short_help="Verify that a member is a real person.")

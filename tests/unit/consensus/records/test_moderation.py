@@ -7,11 +7,14 @@ import msgspec
 import pytest
 
 from consensus.errors import InvalidRecordError
+from consensus.records.contribution import contribute
 from consensus.records.moderation import (
     AcceptText,
     GuestAccess,
+    HidePost,
     HideText,
     IssueCodes,
+    KeepPost,
     SetGuestRound,
     SetQuestion,
     decide,
@@ -22,23 +25,40 @@ from consensus.records.moderation import (
 )
 from crdt.errors import ForgedError
 from crdt.keys.crypto import SigningKey
+from crdt.roster.statement import sign_statement
+from crdt.roster.statement_kinds import KeepDecisions
+from tests.support.circles.contributions import MODELS, vector
 
 GOLDEN = Path(__file__).parents[3] / "vectors" / "moderation.json"
 CIRCLE, KEY = b"\x11" * 32, SigningKey(b"\x22" * 32)
+POST = contribute(
+    CIRCLE,
+    KEY.public_key,
+    b"\x66" * 16,
+    1,
+    text="Keep the wheel",
+    model=MODELS[0],
+    vector=vector(0),
+    epoch=2900,
+)
 DECISIONS = (
     SetQuestion("What should become of the mill?", "It stands still.\nSince 1990."),
     HideText(b"\x33" * 32, is_hidden=True),
     AcceptText("Open a café"),
     SetGuestRound(GuestAccess.CODES, is_open=True, is_report_public=False),
     IssueCodes(b"\x44" * 32),
+    HidePost(b"\x55" * 32, b"\x66" * 16, is_hidden=True),
+    KeepPost(POST.encoded),
 )
 
 
 def golden():
     """Return what the file of golden values has."""
     records = [decide(CIRCLE, KEY.public_key, 1000, each) for each in DECISIONS]
+    kept = KeepDecisions(msgspec.msgpack.encode([e.encoded for e in records[:2]]))
     return {
         "seed": "22" * 32,
+        "keep_decisions": sign_statement(bytes(16), KEY, [CIRCLE], kept).encoded.hex(),
         "guest_text_id": guest_text_id("Open a café").hex(),
         "records": [
             {

@@ -13,7 +13,7 @@ from crdt.ids import AuthorKey
 from crdt.keys.crypto import device_id
 from crdt.roster.circle_devices import DeviceRemovals
 from crdt.roster.circle_duties import DutyKind, duties
-from crdt.roster.circle_roster import invitations, present_members
+from crdt.roster.circle_roster import invitations, present_founders, present_members
 from crdt.roster.roster import Roster
 from crdt.roster.rules import CircleAnchor
 from crdt.roster.statement import Statement
@@ -28,6 +28,9 @@ VERBS = (
     "removes",
     "removes",
     "leaves",
+    "leaves",
+    "promotes",
+    "promotes",
     "rotates",
     "grants",
     "vouches",
@@ -205,8 +208,8 @@ def test_duties_give_the_key_to_those_who_are_there_and_nobody_else(
 ) -> None:
     """After all did what they should, who is in the circle opens its key, others not.
 
-    It takes at most a new epoch and a grant for each. Where nobody is left there is
-    nobody to do it.
+    It takes at most a successor, an epoch and a grant for each. Where nobody is left
+    there is nobody to do it.
     """
     circle = play(history, is_honest=True)
 
@@ -217,7 +220,22 @@ def test_duties_give_the_key_to_those_who_are_there_and_nobody_else(
     assert not there or not roster.needs_rotation
     assert not roster.ungranted
     assert not there or {name for name in NAMES if circle.opens(name)} == there
-    assert said <= 1 + len(there)
+    assert said <= 2 + len(there)
+
+
+@given(histories, st.sets(names))
+def test_a_circle_with_members_gets_an_admin(history, leaving):
+    """Whoever leaves at the same moment, after whichever promotions and removals."""
+    circle = play(history, is_honest=True)
+    circle.together()
+    for name in sorted(leaving):
+        with suppress(ConflictError):
+            circle.say(name, "leaves")
+
+    circle.settle()
+
+    roster = circle.roster()
+    assert bool(present_founders(roster)) == bool(present_members(roster))
 
 
 @given(histories)
@@ -236,7 +254,10 @@ def test_one_who_is_there_goes_first(history: list[Step]) -> None:
 
     roster = circle.roster()
     holders = {name for name in there if circle.opens(name)}
-    if roster.needs_rotation:
+    if there and not present_founders(roster):
+        assert (DutyKind.SUCCEED, None) in first
+        assert len({*first}) == len(first)
+    elif roster.needs_rotation:
         assert first == ([(DutyKind.ROTATE, None)] if there else [])
     elif holders:
         granted = [(DutyKind.GRANT, each) for each in roster.ungranted]

@@ -5,7 +5,7 @@ import pytest
 from crdt.errors import ConflictError, ForgedError, InvalidError, MalformedError
 from crdt.ids import CircleId, SpaceId
 from crdt.roster.circle_roster import (
-    alias,
+    aliases,
     circle_name,
     circle_preset,
     decode_founding,
@@ -22,7 +22,7 @@ from tests.support.circles.people import SPACE, Circle, founding, person
 def there(circle: Circle, who: str | None = None) -> set[str]:
     """Return who is in the circle to a person, else to who has heard everything."""
     roster = circle.membership(who).roster if who else circle.roster()
-    return {alias(roster, each) or "" for each in present_members(roster)}
+    return {aliases(roster)[each] for each in present_members(roster)}
 
 
 def test_a_circle_is_founded_and_others_are_invited() -> None:
@@ -36,7 +36,7 @@ def test_a_circle_is_founded_and_others_are_invited() -> None:
     ada, bob, cleo = map(circle.key, ("ada", "bob", "cleo"))
     assert (circle_name(roster), circle_preset(roster)) == ("mill", 1)
     assert present_members(roster) == (ada, bob, cleo)
-    assert alias(roster, cleo) == "cleo"
+    assert aliases(roster)[cleo] == "cleo"
     assert invitations(roster) == {
         ada: (None, False),
         bob: (ada, False),
@@ -314,3 +314,15 @@ def test_one_who_floods_is_not_heard_beyond_a_limit(
 
     assert circle.hear("ada", new) == 1
     assert len(circle.membership("ada").statements) == 4
+
+
+def test_members_of_one_name_are_told_apart():
+    """Case and spaces make no other name, and the suffix goes with the namesake."""
+    circle = Circle.of("ada", "bob", "cleo")
+    circle.say("cleo", "renames", "cleo", "Bob")
+    bob, cleo = (circle.key(each).hex()[:6] for each in ("bob", "cleo"))
+    assert there(circle) == {"ada", f"bob ({bob})", f"Bob ({cleo})"}
+
+    circle.say("cleo", "leaves")
+
+    assert {*aliases(circle.roster()).values()} == {"ada", "bob", f"Bob ({cleo})"}

@@ -59,7 +59,7 @@ async def test_any_order_gives_the_same_decisions(tmp_path, circle, seed):
 
 
 async def test_only_present_founders_decide(tmp_path, circle):
-    """A member's record is refused, and a founder's decisions go with them."""
+    """A member's record is refused, and so are decisions that no statement keeps."""
     async with Keeper(tmp_path, circle, "ben").running() as records:
         with pytest.raises(ConflictError, match="Only a founder"):
             await records.decide(HideText(TEXTS[0], is_hidden=True))

@@ -1,0 +1,4 @@
+"""Converts the records that earlier releases have signed.
+
+Read first: `hidden_posts`.
+"""
