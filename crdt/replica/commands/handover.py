@@ -26,9 +26,10 @@ from crdt.graph.handovers import (
 from crdt.graph.items import ItemFields, merged_fields
 from crdt.graph.limits import check_body, check_metadata
 from crdt.graph.origin import became, shown_metadata
-from crdt.graph.records import Node
+from crdt.graph.records import Metadata, Node
 from crdt.graph.schema import TOMBSTONE, Entries
 from crdt.ids import NodeKey
+from crdt.merging.property_merge import ABSENT, merge_values
 from crdt.merging.results import MergedText
 from crdt.merging.text_merge import without_repeats
 from crdt.read_model.past.node_past import FieldsBefore, latest_changes
@@ -58,6 +59,8 @@ type FieldsAndText = tuple[ItemFields, str]
 """The fields of a node that people see, and its text."""
 _READ: Final = 4 * MOST_STATES
 """Number of history entries to read for a renamed node's distinct earlier states."""
+_OF_ONE_NODE: Final = frozenset({"file", "title"})
+"""Properties that a merge takes from the remaining node alone."""
 
 
 def joined_text(batch: WriteBatch, giver: int, taker: int) -> str:
@@ -86,6 +89,8 @@ class Joined(msgspec.Struct, frozen=True):
     body: MergedText
     is_again: bool = False
     """Whether the nodes were merged before, so that only later edits are added."""
+    disputed: Metadata = {}
+    """The values of the giver's properties that conflict with those of the taker."""
 
 
 def joined(batch: WriteBatch, giver: int, taker: int) -> Joined:
@@ -98,12 +103,18 @@ def joined(batch: WriteBatch, giver: int, taker: int) -> Joined:
     assert kept is not None  # noqa: S101
     own, given = _fields(kept), read_given(batch.connection, HANDED_OVER, node.key)
     if given is None or given.node != taker:
-        metadata = shown_metadata(node.metadata) | own.metadata
+        theirs, disputed = shown_metadata(node.metadata), dict[str, object]()
+        metadata = theirs | own.metadata
+        for name in sorted(theirs.keys() & own.metadata.keys() - _OF_ONE_NODE):
+            values = own.metadata[name], theirs[name]
+            metadata[name], has_conflict = merge_values(name, ABSENT, *values)
+            if has_conflict:
+                disputed[name] = theirs[name]
         fields = msgspec.structs.replace(own, metadata=metadata)
         check_metadata(fields.metadata)
         text = joined_text(batch, giver, taker)
         check_body(text)
-        return Joined(fields, MergedText(text))
+        return Joined(fields, MergedText(text), disputed=disputed)
     fields = merged_fields(given.fields, _fields(node), own)
     check_metadata(fields.metadata)
     # In the order of merged versions: the same lines may meet in other nodes, too.

@@ -3,7 +3,7 @@
 import asyncio
 import secrets
 import zlib
-from collections.abc import AsyncIterator, Callable, Iterator
+from collections.abc import AsyncIterator, Callable, Iterator, Sequence
 from functools import partial
 from http import HTTPStatus
 from itertools import takewhile
@@ -13,9 +13,12 @@ import msgspec
 from aiohttp import web
 
 from crdt.errors import FractalityError
+from crdt.graph.commands import MergeNode
+from crdt.ids import NodeKey
 from crdt.read_model.graph_view import body_text
 from crdt.replica.replica import Replica
 from daemon.api import shapes
+from daemon.api.graph.vaults import foreign_files
 from daemon.api.problems import Problem, ProblemError, problem_of
 from daemon.api.routing import Call, route
 from daemon.core.writer.bulk import (
@@ -25,6 +28,8 @@ from daemon.core.writer.bulk import (
     MAX_LINE_BYTES,
     Applied,
     apply_lines,
+    may_restore_or_merge,
+    restores_and_merges,
     written_keys,
 )
 from daemon.core.writer.owner import Owner
@@ -32,6 +37,7 @@ from fractality_client.messages import Message, message_enc_hook
 
 if TYPE_CHECKING:
     from daemon.notes.link_tracking.requests import LinkRequest
+    from daemon.notes.links.source_names import ForeignFile
 
 NDJSON: Final = "application/x-ndjson"
 _EARLY_BYTES: Final = 64 * 1024
@@ -129,12 +135,12 @@ async def post_batch(call: Call, query: shapes.LinksQuery) -> web.StreamResponse
             if not call.request.content.at_eof():
                 await answer.start()  # the client may wait for answers to these lines
             apply = partial(_apply, lines, line, call.service.wall_ms, request)
-            if query.links is None:
+            changes_names = may_restore_or_merge(lines)
+            if query.links is None and not changes_names:
                 result, problems = await call.service.owner.run(apply)
             else:
-                linked = partial(
-                    _linked, apply, lines, placeholders=query.links == "all"
-                )
+                foreign = await foreign_files(call) if changes_names else ()
+                linked = partial(_linked, apply, lines, query.links, foreign)
                 result, problems = await call.service.wikilinks.run(linked, request)
             line += len(lines)
             applied += result.count
@@ -168,22 +174,33 @@ def _apply(
 def _linked(
     apply: Callable[[Replica], tuple[Applied, bytes]],
     lines: list[bytes],
+    links: str | None,
+    foreign: Sequence[ForeignFile],
     request: LinkRequest,
-    *,
-    placeholders: bool,
 ) -> tuple[Applied, bytes]:
-    """Run the batch `apply`, then derive properties from the front matter and edges
-    from the links of the nodes that `lines` wrote.
+    """Run the batch `apply`, whose restores and merges leave links their targets.
+
+    With `links`, then derive properties from the front matter and edges from the links
+    of the nodes that `lines` wrote.
     """
     replica = request.linker.replica
-    keys = written_keys(replica, lines)
+    restored, merged = [], []
+    for each in restores_and_merges(replica, lines):
+        if isinstance(each, MergeNode):
+            request.prepare_merge(each.key, each.into)
+            merged.append(NodeKey(each.into))
+        elif request.names.node(each.key) is None:
+            restored.append(each.key)
+    keys = written_keys(replica, lines) if links else {}
     former = {
         key: body_text(replica, key) for key, has_front in keys.items() if has_front
     }
     applied = apply(replica)
+    request.admit(restored, foreign)
+    request.derive(merged)  # a merge copies no edge to a note in the trash
     for key, text in former.items():
         request.lift_front(key, text)
-    request.derive(keys, placeholders=placeholders)
+    request.derive(keys, placeholders=links == "all")
     return applied
 
 

@@ -368,6 +368,8 @@ async def post_undo(call: Call, body: UndoContent) -> web.Response:
     outcome, _ = await keeping_links(call, lambda: call.service.owner.write(undo))
     changed = [NodeKey(each.key) for each in plan.first if each.effect == "change"]
     await call.service.wikilinks.link_reverted(changed)
+    if restored := [each.key for each in plan.first if each.effect == "restore"]:
+        await call.service.wikilinks.admit_reverted(restored)
     return json_response(msgspec.structs.replace(plan, redo=outcome.step))
 
 

@@ -9,11 +9,12 @@ import zlib
 from collections.abc import Iterator, Sequence
 from http import HTTPStatus
 from itertools import islice
+from typing import TYPE_CHECKING
 
 import msgspec
 from aiohttp import web
 
-from crdt.errors import InvalidError
+from crdt.errors import InvalidError, RefusedError
 from crdt.graph.commands import (
     CreateNode,
     DeleteExpected,
@@ -42,11 +43,15 @@ from daemon.api.cursors import (
 )
 from daemon.api.graph.node_documents import document, documents
 from daemon.api.graph.time_series import bounds, stream_document
-from daemon.api.graph.writes import write
+from daemon.api.graph.vaults import foreign_files
+from daemon.api.graph.writes import asked, write
 from daemon.api.problems import ProblemError
 from daemon.api.routing import Call, ScopedCall, json_response, route
 from daemon.formats.timestamps import parse_time
 from fractality_client.messages import Message
+
+if TYPE_CHECKING:
+    from daemon.notes.link_tracking.requests import LinkRequest
 
 
 @route(
@@ -119,8 +124,18 @@ async def delete_node(call: ScopedCall) -> web.Response:
 )
 async def restore_node(call: Call) -> web.Response:
     """Restore a node from the trash."""
-    outcome = await write(call, RestoreNode(call.path["key"]))
-    node = call.service.reader.node(outcome.key)
+    key, foreign = call.path["key"], await foreign_files(call)
+    command = asked(call, RestoreNode(key))
+
+    def restore(request: LinkRequest) -> str:
+        is_trashed = request.names.node(key) is None
+        (outcome,) = request.linker.replica.apply([command], request.now_ms, request.id)
+        if isinstance(outcome, RefusedError):
+            raise outcome
+        request.admit([outcome.key] if is_trashed else (), foreign)
+        return outcome.key
+
+    node = call.service.reader.node(await call.service.wikilinks.run(restore))
     return json_response(document(call, node))
 
 

@@ -6,15 +6,17 @@ The first answer comes as soon as the node is stored; the resonance is computed 
 import hashlib
 import os
 import secrets
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import partial
 from http import HTTPStatus
+from posixpath import basename, splitext
 from typing import TYPE_CHECKING, Final
 
 from aiohttp import web
+from msgspec.structs import replace
 
 from crdt.errors import InvalidError
-from crdt.graph.commands import AddNode
+from crdt.graph.commands import AddNode, PatchNode
 from crdt.graph.limits import check_body, check_label
 from crdt.ids import NodeKey, check_key
 from crdt.properties.front_matter import may_have_front
@@ -22,9 +24,11 @@ from crdt.read_model.graph_view import visible_node
 from crdt.read_model.origins import has_notes
 from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import read_notes_folders
+from crdt.unicode_forms import normalized
 from daemon.api.graph import thought_shapes as shapes
 from daemon.api.graph.batch import REQUEST_BYTES
 from daemon.api.graph.node_documents import document
+from daemon.api.graph.vaults import foreign_files
 from daemon.api.graph.writes import asked
 from daemon.api.routing import Call, json_response, route
 from daemon.circles.publishing.bridge import Wisdom
@@ -36,6 +40,7 @@ from fractality_client.new_keys import END_BYTES, new_thought_key
 
 if TYPE_CHECKING:
     from daemon.notes.link_tracking.requests import LinkRequest
+    from daemon.notes.links.source_names import ForeignFile
 
 _ONE: Final = 10_000
 
@@ -61,6 +66,10 @@ async def post_thought(call: Call, body: shapes.ThoughtContent) -> web.Response:
         circle = service.circles.circle(body.circle)
     if body.parent is not None:
         service.reader.node(body.parent)
+    if body.place is not None:  # a person may have typed a file name
+        from daemon.notes.moving.file_names import without_suffix  # slow to load
+
+        body = replace(body, text=without_suffix(body.text) or body.text)
     check_text(body.text)
     check_body(body.body)
     key = body.key
@@ -98,8 +107,9 @@ async def _add(call: Call, key: NodeKey, thought: shapes.ThoughtContent) -> None
     )
     is_placed = thought.place is not None or may_have_front(thought.body)
     if is_placed and await service.owner.run(_has_folders):
+        foreign = await foreign_files(call)
         await service.wikilinks.run(
-            partial(_add_placed, call, key, thought, create), request
+            partial(_add_placed, call, key, thought, create, foreign=foreign), request
         )
         return
     await service.owner.run(create)
@@ -119,6 +129,8 @@ def _add_placed(
     thought: shapes.ThoughtContent,
     create: Callable[..., None],
     request: LinkRequest,
+    *,
+    foreign: Sequence[ForeignFile],
 ) -> None:
     """Add a note and set its path, before a notes folder assigns it another."""
     from daemon.notes.moving.new_notes import NewNotePlace, placing  # slow to load
@@ -131,9 +143,13 @@ def _add_placed(
     origin = placing(key, named[1]) if named else None
     create(replica, add_node=asked(call, AddNode(key, label)), origin=origin)
     node = visible_node(replica, key)
-    if node and not (former or named) and (path := place.usual(node)):
-        request.apply([placing(key, path)])
+    if node and not (former or named) and (path := place.usual(node, request.names)):
+        name = splitext(basename(path))[0]
+        is_numbered = name.rpartition(" ")[0] == normalized("NFC", label)
+        numbering = [PatchNode(key, label=name)] if is_numbered else []
+        request.apply([placing(key, path), *numbering])
     if not former:
+        request.admit([key], foreign)
         request.lift_front(key, "")
     request.derive([key], placeholders=bool(thought.body))
     request.follow_name(key)

@@ -4,6 +4,7 @@ The event loop only passes bytes on. Decoding there would delay its other work, 
 threads would compete for the interpreter lock at every row that is written.
 """
 
+import re
 from collections.abc import Sequence
 from contextlib import nullcontext
 from functools import partial
@@ -12,7 +13,15 @@ from typing import Final
 import msgspec
 
 from crdt.errors import RefusedError
-from crdt.graph.commands import AddNode, AnyCommand, PatchNode, PutBody, PutNode
+from crdt.graph.commands import (
+    AddNode,
+    AnyCommand,
+    MergeNode,
+    PatchNode,
+    PutBody,
+    PutNode,
+    RestoreNode,
+)
 from crdt.graph.limits import check_asked
 from crdt.ids import NodeKey
 from crdt.properties.front_matter import may_have_front
@@ -33,6 +42,7 @@ interrupted.
 _FEW_LINES: Final = 100
 """Up to this many lines, turning off the garbage collector is not worthwhile."""
 
+_RESTORE_OR_MERGE: Final = re.compile(rb'"(?:restore|merge)_node"')
 _decoder = msgspec.json.Decoder(AnyCommand)
 
 
@@ -89,6 +99,19 @@ def written_keys(replica: Replica, lines: Sequence[bytes]) -> dict[NodeKey, bool
         elif isinstance(each, PutNode | AddNode | PatchNode):
             keys.setdefault(NodeKey(each.key), False)
     return keys
+
+
+def may_restore_or_merge(lines: Sequence[bytes]) -> bool:
+    """Whether `restores_and_merges` may find any; much faster than decoding."""
+    return _RESTORE_OR_MERGE.search(b"".join(lines)) is not None
+
+
+def restores_and_merges(
+    replica: Replica, lines: Sequence[bytes]
+) -> list[RestoreNode | MergeNode]:
+    """Return the commands among `lines` that change what a link may mean."""
+    found = (_decoded(replica, e) for e in lines if _RESTORE_OR_MERGE.search(e))
+    return [each for each in found if isinstance(each, RestoreNode | MergeNode)]
 
 
 def _decoded(replica: Replica, line: bytes) -> AnyCommand | RefusedError:

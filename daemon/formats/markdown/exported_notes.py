@@ -200,6 +200,9 @@ class ExportedNotes:
             self._found[key] = _Edited(old, new, line.left_out)
             node = _changed(node, then, now, label)
         former_tag = text_tag("") if line.shows_label else line.text
+        if line.original is not None:
+            former_tag = text_tag(line.original)
+            body = line.original if is_same_text else body
         digest = digest_of(file.content)
         written = WrittenNode(self._file.nodes[key], former_tag, file.path, digest)
         body = "" if is_same_text and line.shows_label else body

@@ -54,6 +54,8 @@ class NoteLine(msgspec.Struct, frozen=True, omit_defaults=True):
     """Its exported front matter, if that differs from the node's metadata."""
     left_out: list[EdgeId] = []
     """The node's edges that were not written into the note as links."""
+    original: str | None = None
+    """The node's text, if the note has other links to keep their targets."""
 
 
 class FileLine(msgspec.Struct, frozen=True):

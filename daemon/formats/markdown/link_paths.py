@@ -75,7 +75,7 @@ def retargeted(
 
     Each part of the path that stays keeps its spelling.
     """
-    start, end = place.folder[0], place.name[1]
+    start, end, target = place.folder[0], place.name[1], normalized("NFC", target)
     if not place.link.is_relative:
         found = [each.target for each in wiki_links(f"[[{target}]]")]
         return (start, end, target) if found == [target] else None

@@ -52,6 +52,14 @@ class NoteNames:
         link = name if self._names[folded(name)] == 1 and key in self._paths else path
         return link if key in self.resolve_all(wiki_links(f"[[{link}]]"), "") else None
 
+    def path_of(self, key: NodeKey) -> str | None:
+        """Return the path of a node's file; that of a note is without `.md`."""
+        return self._paths.get(key)
+
+    def resolve(self, link: MarkdownLink, path: str) -> NodeKey | None:
+        """Return the target of a link in the note at `path`."""
+        return self._keys.get(self._index.resolve(link, path) or "")
+
     def resolve_all(self, links: Iterable[MarkdownLink], path: str) -> ResolvedLinks:
         """Resolve the links of the note at `path`."""
         found = ResolvedLinks(self._index, links, path)

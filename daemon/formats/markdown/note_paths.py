@@ -11,7 +11,8 @@ Rules of this file:
 
 import posixpath
 import re
-from collections.abc import Iterable
+from collections import defaultdict
+from collections.abc import Container, Iterable, Iterator
 from typing import Final
 
 from crdt.graph.energy import SETTINGS_TYPE
@@ -22,13 +23,14 @@ from crdt.ids import NodeKey
 from daemon.formats.labels import clipped
 from daemon.formats.markdown.attachments import FILE_TYPE, is_attachment
 from daemon.formats.markdown.links import normal_tags
-from daemon.formats.markdown.note_names import folded
+from daemon.formats.markdown.note_names import folded, last_name
 from daemon.formats.markdown.notes import (
     PLACEHOLDER_TYPE,
     SUFFIX,
     TAG_TYPE,
     is_note,
 )
+from daemon.formats.numbered_names import numbered_names
 from daemon.formats.records import ExportedNode
 from fractality_client.new_keys import is_made_key
 
@@ -49,22 +51,43 @@ _PORTS: Final = [name + digit for name in ("com", "lpt") for digit in "123456789
 _RESERVED: Final = frozenset(("con", "prn", "aux", "nul", *_PORTS))
 
 
-def note_paths(nodes: Iterable[ExportedNode]) -> dict[NodeKey, str]:
-    """Return the paths, without `.md`, of all nodes that have a note."""
+def nested_sources(nodes: Iterable[ExportedNode]) -> set[str]:
+    """Return the sources that get a folder, as a larger one has one of their names."""
+    sources = defaultdict[str, set[str]](set)
+    for origin in filter(None, (each.origin for each in nodes)):
+        if is_note(origin.item) or is_attachment(origin.item):
+            sources[origin.source].add(last_name(origin.item))
+    nested, taken = set[str](), set[str]()
+    for source, names in sorted(sources.items(), key=lambda e: (-len(e[1]), e[0])):
+        if not taken.isdisjoint(names):
+            nested.add(source)
+        taken |= names
+    return nested
+
+
+def note_paths(
+    nodes: Iterable[ExportedNode], nested: Container[str] = ()
+) -> dict[NodeKey, str]:
+    """Return the paths, without `.md`, of all nodes that have a note.
+
+    The notes of a `nested` source are in a folder of its name.
+    """
     paths: dict[NodeKey, str] = {}
     names = _Names()
+    keyed: list[tuple[NodeKey, str]] = []
     labelled: list[tuple[NodeKey, str]] = []
     for exported in nodes:
         node = exported.node
         if not has_note(node):
             continue
         if origin := note_origin(exported):
-            paths[node.key] = names.free(_path(_path_in(origin, node.key)))
-        elif _is_name(spelled := spelled_key(node), node.label):
-            path = _UNLINKABLE.sub("_", spelled)
+            path = _path_in(origin, nested)[: -len(SUFFIX)]
             paths[node.key] = names.free(_path(path))
+        elif _is_name(spelled := spelled_key(node), node.label):
+            keyed.append((node.key, _UNLINKABLE.sub("_", spelled)))
         else:
             labelled.append((node.key, node.label))
+    paths |= {key: names.free(_path(path)) for key, path in keyed}
     # So a link needs only the name of such a note, and no folder.
     names.take(path.rpartition("/")[2] for path in paths.values())
     for key, label in labelled:
@@ -73,17 +96,19 @@ def note_paths(nodes: Iterable[ExportedNode]) -> dict[NodeKey, str]:
     return paths
 
 
-def attachment_paths(nodes: Iterable[ExportedNode]) -> dict[NodeKey, str]:
+def attachment_paths(
+    nodes: Iterable[ExportedNode], nested: Container[str] = ()
+) -> dict[NodeKey, str]:
     """Return the paths of the files that nodes describe.
 
-    A file that came from a folder has the path that it had there.
+    A file that came from a folder has the path that it had there, like a note.
     """
     wanted: dict[NodeKey, str] = {}
     names = _Names()
     for exported in nodes:
         node, origin = exported.node, exported.origin
         is_given = origin is not None and is_attachment(origin.item)
-        path = origin.item if origin and is_given else node.key
+        path = _path_in(origin, nested) if origin and is_given else node.key
         if "/" in path:
             # No file may have the name of a folder.
             folders = [*map(_folder_name, path.split("/")[:-1])]
@@ -107,15 +132,10 @@ def note_origin(exported: ExportedNode) -> Origin | None:
     return origin if origin and is_note(origin.item) else None
 
 
-def _path_in(origin: Origin, key: NodeKey) -> str:
-    """Return the path of a note that came from a folder: the one that it has there.
-
-    Texts name it so. A second folder is one in the export, as it is in the keys.
-    """
-    path = origin.item[: -len(SUFFIX)]
-    inner = f"{origin.source}/"
-    is_inner = key.startswith(inner) and not path.startswith(inner)
-    return inner + path if is_inner else path
+def _path_in(origin: Origin, nested: Container[str]) -> str:
+    """Return the path in an export of a file that came from a folder."""
+    folder = _UNLINKABLE.sub("_", origin.source) if origin.source in nested else ""
+    return posixpath.join(folder, origin.item)
 
 
 def has_note(node: Node) -> bool:
@@ -156,7 +176,7 @@ class _Names:
 
     def __init__(self) -> None:
         self._taken: set[str] = set()
-        self._counts: dict[str, int] = {}
+        self._untried: dict[str, Iterator[str]] = {}
 
     def take(self, paths: Iterable[str]) -> None:
         """Reserve `paths`, so that `free` never returns them."""
@@ -168,10 +188,9 @@ class _Names:
         If it is taken already, there is a number before the ending.
         """
         found = path + ending
-        name = folded(found)
-        while folded(found) in self._taken:
-            self._counts[name] = self._counts.get(name, 1) + 1
-            found = f"{path} {self._counts[name]}{ending}"
+        if folded(found) in self._taken:
+            names = self._untried.setdefault(found, numbered_names(path, ending))
+            found = next(each for each in names if folded(each) not in self._taken)
         self.take([found])
         return found
 

@@ -16,6 +16,7 @@ from crdt.ids import NodeKey
 from daemon.formats import tar
 from daemon.formats.held import HeldRecords
 from daemon.formats.markdown import graph_file, properties
+from daemon.formats.markdown.export_links import ExportLinks
 from daemon.formats.markdown.graph_file import (
     GRAPH_FILE,
     MISSING_FILE,
@@ -32,6 +33,7 @@ from daemon.formats.markdown.note_names import NoteNames
 from daemon.formats.markdown.note_paths import (
     attachment_paths,
     label_name,
+    nested_sources,
     note_origin,
     note_paths,
     tag_of,
@@ -48,6 +50,8 @@ class _Frame(msgspec.Struct, frozen=True):
     path: str
     """Without `.md`."""
     form: NoteForm
+    text: str | None
+    """The text, if its links are changed."""
 
 
 def write(graph: ExportedGraph) -> Iterator[bytes]:
@@ -55,8 +59,13 @@ def write(graph: ExportedGraph) -> Iterator[bytes]:
 
     If nodes describe files, the last one lists those that are missing.
     """
-    files = attachment_paths(graph.nodes(with_bodies=False))
+    files = _attachment_paths(graph)
     yield from tar.write(chain(notes(graph, files), _attachments(graph, files)))
+
+
+def _attachment_paths(graph: ExportedGraph) -> dict[NodeKey, str]:
+    nested = nested_sources(graph.nodes(with_bodies=False))
+    return attachment_paths(graph.nodes(with_bodies=False), nested)
 
 
 def _attachments(
@@ -87,22 +96,27 @@ def notes(
     """
     files = files or {}
     paths, names = _paths_and_names(graph, files)
+    links = ExportLinks(graph.nodes(with_bodies=False), names)
     frames = HeldRecords(msgspec.json.Decoder(list[_Frame]))
     lines: list[NoteLine | FileLine] = [FileLine(path, k) for k, path in files.items()]
     for exported in graph.nodes(with_bodies=True):
         path = paths.get(exported.node.key)
         if path is not None:
-            edges = graph.edges_from(exported.node.key)
-            written = written_note(exported, edges, path, names)
+            edges = [*graph.edges_from(exported.node.key)]
+            relinked = links.relinked(exported, edges, path)
+            written = written_note(relinked, edges, path, names)
             lines.append(_line(exported, written, path + SUFFIX))
-            frames.add(_Frame(path, written.form))
+            is_same_text = written.text == shown_text(exported, path)
+            frames.add(
+                _Frame(path, written.form, None if is_same_text else written.text)
+            )
     yield ArchivedFile(GRAPH_FILE, graph_file.write(graph, lines))
-    del lines
+    del lines, links
     exported_notes = (
         each for each in graph.nodes(with_bodies=True) if each.node.key in paths
     )
     for exported, frame in zip(exported_notes, frames.drain(), strict=True):
-        content = content_of(frame.form, shown_text(exported, frame.path))
+        content = content_of(frame.form, frame.text or shown_text(exported, frame.path))
         modified_ms = exported.node.updated_ms
         yield ArchivedFile(frame.path + SUFFIX, content, modified_ms)
 
@@ -119,7 +133,7 @@ def one_note(graph: ExportedGraph, exported: ExportedNode) -> ArchivedFile:
         edges = [each for each in edges if tag_of(each.target)]
         path, names = origin.item[: -len(SUFFIX)], NoteNames({})
     else:
-        files = attachment_paths(graph.nodes(with_bodies=False)) if edges else {}
+        files = _attachment_paths(graph) if edges else {}
         paths, names = _paths_and_names(graph, files)
         path = paths.get(node.key) or label_name(node.label) or "note"
     written = written_note(exported, edges, path, names)
@@ -130,7 +144,8 @@ def _paths_and_names(
     graph: ExportedGraph, files: Mapping[NodeKey, str]
 ) -> tuple[dict[NodeKey, str], NoteNames]:
     others: dict[NodeKey, list[str]] = {}
-    paths = note_paths(_noting_names(graph.nodes(with_bodies=False), others))
+    nested = nested_sources(graph.nodes(with_bodies=False))
+    paths = note_paths(_noting_names(graph.nodes(with_bodies=False), others), nested)
     return paths, NoteNames(paths, others, files)
 
 
@@ -159,4 +174,5 @@ def _line(exported: ExportedNode, written: WrittenNote, path: str) -> NoteLine:
         is_raw=may_be_raw and part(content).body != text,
         properties=None if has_metadata else written.properties,
         left_out=written.left_out,
+        original=exported.body if exported.body and exported.body != text else None,
     )

@@ -12,6 +12,7 @@ from collections.abc import Collection, Iterable, Iterator
 from typing import Final
 
 import msgspec
+from msgspec.structs import replace
 
 from crdt.errors import InvalidError
 from daemon.formats.foreign.whole_file import ReadOptions, whole
@@ -35,6 +36,7 @@ from daemon.formats.note_apps.google_keep import (
     convert_keep,
     keep_note,
 )
+from daemon.formats.note_apps.notion import PlainNames, has_id
 from daemon.formats.note_apps.simplenote import convert_simplenote
 from daemon.formats.note_apps.titles import path_in_bundle, with_title
 from daemon.formats.records import KeepFile, KnownNotes, RecordFailure
@@ -106,6 +108,26 @@ class NoteFinder:
         self, given: Iterable[ArchivedFile | StreamedFile | RecordFailure]
     ) -> Iterator[ImportedFile]:
         """Yield notes and attachments; raise `RefusedError` if there is no note."""
+        names, known = PlainNames(), self._known
+        # Files that were imported with their ids keep their names.
+        is_kept = any(
+            map(has_id, (*known.digests, *known.hashes, *self._options.synced))
+        )
+        for file in self._files(given):
+            if is_kept or self._is_export or self._options.as_attachments:
+                yield file
+            elif isinstance(file, RecordFailure):
+                yield replace(file, place=names.path(file.place))
+            elif isinstance(file, ArchivedFile) and has_id(file.path):
+                path = names.path(file.path)
+                content = names.content(file.content, file.path)
+                yield ArchivedFile(path, content, file.modified_ms)
+            else:
+                yield replace(file, path=names.path(file.path))
+
+    def _files(
+        self, given: Iterable[ArchivedFile | StreamedFile | RecordFailure]
+    ) -> Iterator[ImportedFile]:
         for file in given:
             if isinstance(file, StreamedFile) and advice.is_hidden_json(file.path):
                 self._take_hidden(file)

@@ -122,6 +122,7 @@ class SourceKeys:
         if state not in (VISIBLE, UNLISTED_STATE):
             return not (
                 self._is_mixture(key)
+                or self._is_restorable_elsewhere(key)
                 or self._was_other_file(item, key)
                 or self._is_of_moved_note(key, item)
             )
@@ -131,6 +132,14 @@ class SourceKeys:
         if self.has_older_nodes or node.type == PLACEHOLDER_TYPE:
             return True
         return self._was_exported(item, node)
+
+    def _is_restorable_elsewhere(self, key: NodeKey) -> bool:
+        """Whether the trash has a note under this key that is not of this source."""
+        node = self._trashed(key)
+        if node is None or is_erased(node) or moved_to(node) is not None:
+            return False
+        is_own_note = node.has_body and not (origin_of(node) or self.has_older_nodes)
+        return is_own_note or self._is_foreign(node)
 
     def _was_other_file(self, item: ReadItem, key: NodeKey) -> bool:
         """Whether a deleted node may have had another path in this source.

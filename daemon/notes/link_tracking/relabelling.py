@@ -21,8 +21,10 @@ from crdt.store.sources.notes_folders import read_notes_folders
 from daemon.formats.markdown.links import Dialect, MarkdownLink, PlacedLink
 from daemon.formats.markdown.note_bytes import TITLE
 from daemon.formats.markdown.note_names import folded
+from daemon.formats.markdown.note_paths import is_file_name, label_name
 from daemon.formats.markdown.notes import PLACEHOLDER_TYPE, SUFFIX
 from daemon.formats.markdown.relabelling import Relabelling, place_for_label
+from daemon.formats.numbered_names import numbered_names
 from daemon.formats.records import ExportedNode
 from daemon.notes.link_tracking.mentions import meaning
 from daemon.notes.link_tracking.requests import LinkRequest
@@ -33,6 +35,7 @@ from daemon.notes.links.thought_names import file_name_of, thoughts_named
 from daemon.notes.moving.canvases import CanvasFiles, relink_canvases
 
 _ENDS_LINK: Final = re.compile(r"[\[\]|\s]+")
+_NUMBER: Final = re.compile(r" \d+$")
 
 
 class NewLabel:
@@ -137,18 +140,27 @@ class NewLabel:
             shown, body=body_text(graph, node.key), origin=origin_of(node)
         )
         found = place_for_label(note, scope.path)
-        if found.path is not None:
-            name = MarkdownLink(posixpath.basename(found.path), is_relative=False)
-            with self._names.including(self._foreign):
-                is_foreign = self._names.resolve(name, scope) in self._names.foreign
-            other = self._names.resolve_node(name, scope)
-            if is_foreign or (
-                other
-                and other.key != node.key
-                and scope_of(other).source == scope.source
-            ):
-                return Relabelling()
+        folder, name = posixpath.split(scope.path)
+        is_named = label_name(node.label) in (name, _NUMBER.sub("", name))
+        is_unusable = found == Relabelling() and not is_file_name(self._label)
+        if found.path is not None or (is_named and is_unusable):
+            wanted = posixpath.basename(found.path or "") or label_name(self._label)
+            free = (
+                e for e in numbered_names(wanted or name) if self._is_free(e, scope)
+            )
+            path = posixpath.join(folder, next(free))
+            return Relabelling(path=None if path == scope.path else path)
         return found
+
+    def _is_free(self, name: str, scope: LinkScope) -> bool:
+        """Whether the note's file can have a name, and takes no other file's links."""
+        link = MarkdownLink(name, is_relative=False)
+        with self._names.including(self._foreign):
+            if self._names.resolve(link, scope) in self._names.foreign:
+                return False
+        other = self._names.resolve_node(link, scope)
+        is_other = other is not None and other.key != self._node.key
+        return not (is_other and scope_of(other).source == scope.source)
 
     def _link_names(self) -> tuple[set[str], str]:
         """Return the node's outdated link names, case-folded, and their replacement."""

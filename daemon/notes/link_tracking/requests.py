@@ -5,6 +5,7 @@ from contextlib import suppress
 
 from crdt.errors import RefusedError
 from crdt.graph.commands import DeleteNode, Executable, Once, PatchNode, PutNode
+from crdt.graph.origin import origin_of
 from crdt.graph.scope import EVERYTHING, NodeScope
 from crdt.ids import NodeKey
 from crdt.replica.commands.outcome import Outcome
@@ -13,8 +14,11 @@ from daemon.formats.markdown.notes import Pointers
 from daemon.notes.links.deriving import LinkOptions
 from daemon.notes.links.linker import Linker
 from daemon.notes.links.program_pointers import noting
+from daemon.notes.links.source_names import ForeignFile
 from daemon.notes.moving.given_texts import lifting_front, replacing_front
 from daemon.notes.moving.moving import apply_whole
+from daemon.notes.moving.newcomers import giving_way
+from daemon.notes.moving.relinking import relink_around, relink_merged
 from daemon.notes.moving.within_scope import LinksToNode
 
 
@@ -61,6 +65,26 @@ class LinkRequest:
         self._mark_links([key], {})
         self.derive([key])
         self.follow_name(key)
+
+    def admit(self, keys: Iterable[str], foreign: Sequence[ForeignFile] = ()) -> None:
+        """Keep nodes that were just created or restored from taking the paths or the
+        links of others. `foreign` are the files of shared folders in the vault.
+        """
+        keys = [*dict.fromkeys(keys)]
+        for node in filter(None, map(self.names.node, keys)):
+            self.apply([*giving_way(self.linker, node)])
+        files = [e for e in map(self.names.node, keys) if e and origin_of(e)]
+        with self.names.including(foreign):
+            commands = [*relink_around(self.linker, files)] if files else []
+        self.apply(commands)
+
+    def prepare_merge(self, key: str, into: str) -> None:
+        """Rewrite the links that the merge of one node into another would break."""
+        node, kept = self.names.node(key), self.names.node(into)
+        while self.linker.settle(self.now_ms):  # links are found by their edges
+            pass
+        if node and kept and key != into:
+            self.apply([*relink_merged(self.linker, node, kept)])
 
     def replace_front(self, key: NodeKey, given: NoteText) -> None:
         """Give a note the properties of a text, or raise a `RefusedError`."""

@@ -182,6 +182,10 @@ class Wikilinks(RunningPart):
             if types:
                 await self.link_edited(key, None, placeholders="placeholder" in types)
 
+    async def admit_reverted(self, keys: Sequence[str]) -> None:
+        """Keep nodes that an undo has restored from taking others' paths or links."""
+        await self._attempt(lambda each: each.admit(keys))
+
     @asynccontextmanager
     async def edited(self, key: NodeKey, text: str) -> AsyncIterator[None]:
         """Keep a node's edges in sync with its links while an editor has it open.

@@ -144,6 +144,22 @@ class GraphNames:
                 source.update(node.key, self.node(node.key))
 
     @contextmanager
+    def without(self, nodes: Sequence[Node]) -> Iterator[None]:
+        """Resolve links in the block as if some nodes had no files.
+
+        The block must not commit.
+        """
+        origins = [(node, origin_of(node)) for node in nodes]
+        sources = [(node, self.source(at.source)) for node, at in origins if at]
+        try:
+            for node, source in sources:
+                source.update(node.key, None)
+            yield
+        finally:
+            for node, source in sources:
+                source.update(node.key, node)
+
+    @contextmanager
     def including(self, foreign: Sequence[ForeignFile]) -> Iterator[None]:
         """Resolve links in the block among the files of other spaces, too.
 
@@ -202,17 +218,21 @@ class GraphNames:
             if node is not None and node.type != PLACEHOLDER_TYPE
         ]
 
+        found = [node for node in keyed if origin_of(node) is None]
+        found += filter(None, self._in_other_sources(name, scope))
+        namesakes = self._namesakes(name, with_files=not scope.source)
+        if scope.source:  # it gets into the folder only by its edge
+            namesakes = [node for node in namesakes if node.type != FILE_TYPE]
+        if len({node.key for node in found + namesakes}) == 1:
+            return (found + namesakes)[0]
+
         def choices() -> Iterator[Node | None]:
-            yield from (node for node in keyed if origin_of(node) is None)
-            yield from self._in_other_sources(name, scope)
-            namesakes = self._namesakes(name, with_files=not scope.source)
-            if scope.source:  # it gets into the folder only by its edge
-                namesakes = [node for node in namesakes if node.type != FILE_TYPE]
-            if len(namesakes) == 1:
-                yield namesakes[0]
-            # Where a name is not clear, the edge that the link has says what it means.
+            # Of several nodes, a link keeps the one to which its text has an edge.
             linked = self._linked(scope.key)
-            yield from (node for node in namesakes + keyed if node.key in linked.keys)
+            yield from (node for node in found + namesakes if node.key in linked.keys)
+            yield from (node for node in namesakes if node.key == scope.key)
+            yield from found
+            yield from (node for node in keyed if node.key in linked.keys)
             yield linked.former_note(name)
             yield from (node for node in keyed if _is_in_reach(node, scope))
 

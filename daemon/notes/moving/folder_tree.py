@@ -6,7 +6,6 @@ differ only in case count as equal: many disks cannot hold both.
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import partial
-from itertools import count
 from posixpath import dirname, splitext
 
 from crdt.errors import ConflictError, InvalidError, NotFoundError
@@ -21,6 +20,7 @@ from crdt.read_model.origins import read_empty_folders, read_files
 from crdt.unicode_forms import normalized
 from daemon.formats.markdown.note_names import folded
 from daemon.formats.markdown.notes import SUFFIX
+from daemon.formats.numbered_names import numbered_names
 from daemon.notes.foreign_files import is_foreign
 from daemon.notes.moving.file_names import (
     MAX_PATH_BYTES,
@@ -147,8 +147,7 @@ class FolderTree:
 
     def take_free(self, path: str) -> str:
         """Reserve and return a path, with a number added if it is in use."""
-        stem, ending = splitext(path)
-        numbered = (f"{stem} {n}{ending}" if n > 1 else path for n in count(1))
+        numbered = numbered_names(*splitext(path))
         found = next(each for each in numbered if folded(each) not in self._spelled)
         self.take(found)
         return found

@@ -103,7 +103,8 @@ class MapAsNote:
                 yield PutEdge(edge.source, self.key, *values)
         yield PutBody(self.key, self._text)
         note = msgspec.structs.replace(root, key=self.key)
-        if not has_file(root) and (path := NewNotePlace(self._graph, None).usual(note)):
+        place = NewNotePlace(self._graph, None)
+        if not has_file(root) and (path := place.usual(note, self._names)):
             yield placing(self.key, path)
 
     def _in_place(self) -> Iterator[Executable]:

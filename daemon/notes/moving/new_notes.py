@@ -15,6 +15,7 @@ from crdt.read_model.graph_view import GraphView, visible_node
 from crdt.store.sources.notes_folders import read_notes_folders
 from crdt.unicode_forms import normalized
 from daemon.formats.markdown.notes import SUFFIX
+from daemon.notes.links.names import GraphNames
 from daemon.notes.links.thought_names import file_name_of
 from daemon.notes.moving.file_names import (
     checked_name,
@@ -22,6 +23,7 @@ from daemon.notes.moving.file_names import (
     without_suffix,
 )
 from daemon.notes.moving.folder_tree import FolderTree, folders_of
+from daemon.notes.moving.newcomers import free_item
 from daemon.notes.moving.places import NewFilePlaces, known_sources
 from fractality_client.messages import Message
 
@@ -123,7 +125,7 @@ class NewNotePlace:
             return checked_note_path(self._tree, sources[0], text)
         return None
 
-    def usual(self, node: Node) -> str | None:
+    def usual(self, node: Node, names: GraphNames) -> str | None:
         """Return a free path in the folder for new notes; None if a notes folder should
         choose it.
         """
@@ -132,11 +134,15 @@ class NewNotePlace:
         source, near = self._sources[0], self._beside
         beside = near.item if near and near.source == source else ""
         inner = self._places.folder("notes", source, beside)
-        if not self._is_chosen and inner == self._places.folder("notes", source):
-            return None
+        name = file_name_of(node)
+        is_usual = not self._is_chosen and inner == self._places.folder("notes", source)
+        if is_usual and name != node.label and not node.has_body:
+            return None  # the file then shows the label as its text
         folder = join(source, inner).rstrip("/")
-        folder = self._tree.existing_folder(folder) or folder
-        return self._tree.take_free(f"{folder}/{basename(file_name_of(node))}{SUFFIX}")
+        folder = (inner and self._tree.existing_folder(folder)) or folder
+        path = normalized("NFC", f"{folder}/{basename(name)}{SUFFIX}")
+        item = path.removeprefix(f"{source}/")
+        return f"{source}/{free_item(names, node.key, Origin(source, item))}"
 
     def for_file(self, name: str, source: str | None) -> str | None:
         """Return a free path for a file name, by default in a source for new notes."""

@@ -14,6 +14,7 @@ without a target: the new form would reveal a path, or at least that there is on
 """
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import suppress
 from functools import partial
 from typing import Any, Final
 
@@ -106,6 +107,33 @@ def relink(
     return {key: each for key, each in found.items() if each}
 
 
+def relink_around(linker: Linker, arrived: Sequence[Node]) -> Iterator[Executable]:
+    """Yield the commands that give links the targets that they had before the files
+    `arrived`. No edges must have been derived since.
+    """
+    names, keys = linker.names, {node.key for node in arrived}
+    writers = sorted(_possible_writers(linker, arrived) - keys)
+    with names.without(arrived):
+        texts = [_Text(names, node) for node in filter(None, map(names.node, writers))]
+    for each in texts:
+        with suppress(LinkLostError):  # no link can name its former target now
+            yield from each.relinked()
+
+
+def relink_merged(linker: Linker, node: Node, into: Node) -> Iterator[Executable]:
+    """Yield the commands that let the links to `node` lead to `into`, and that keep the
+    targets of its own links in the text of `into`. They precede the merge.
+    """
+    names = linker.names
+    if origin_of(into) is None and origin_of(node) is not None:
+        node, into = into, node  # the merged note keeps the only file
+    for writer in filter(None, map(names.node, _possible_writers(linker, [node]))):
+        text = _Text(names, writer)
+        text.links.redirect(node.key, into.key)
+        with suppress(LinkLostError):  # it still finds the merged note by its key
+            yield from text.relinked(scope_of(into) if writer.key == node.key else None)
+
+
 def _possible_writers(linker: Linker, moved: Sequence[Node]) -> set[NodeKey]:
     """Return the nodes whose links a move may affect.
 
@@ -126,7 +154,8 @@ def _possible_writers(linker: Linker, moved: Sequence[Node]) -> set[NodeKey]:
         mentions.update(note.key for each in sources for note in each.notes())
     else:
         for name in sought:
-            targets.update(node.key for node in thoughts_named(graph, name))
+            named = thoughts_named(graph, name, with_files=True)
+            targets.update(node.key for node in named)
             for form in {name, link_paths.encoded(name)}:
                 mentions.update(graph.read_store(partial(mentioning, name=form)))
             labelled = graph.read_store(partial(labels_with_links, name=name))
@@ -152,32 +181,32 @@ class _Text:
         self,
         names: GraphNames,
         node: Node,
-        follow: Callable[[str], str],
-        within: NodeScope,
+        follow: Callable[[str], str] = str,
+        within: NodeScope = EVERYTHING,
     ) -> None:
         self._names, self.node = names, node
         scope, body = scope_of(node), body_text(names.graph, node.key)
         texts = (body, node.label, *strings_in(shown_metadata(node.metadata)))
-        self._links = KeptLinks(
+        self.links = KeptLinks(
             names, scope, texts, dialect_in(node), follow, within=within
         )
         blocks = logseq.block_references(body) if logseq.is_page(scope.path) else ()
         references = (MarkdownLink(each, is_relative=False) for each in blocks)
         self._blocks = {link: names.resolve(link, scope) for link in references}
 
-    def relinked(self) -> list[Executable]:
+    def relinked(self, scope: LinkScope | None = None) -> list[Executable]:
         """Return commands that update the node's broken links. Names must already
-        reflect the move.
+        reflect the move. `scope` is the text's new place, if that is another node.
         """
-        scope = scope_of(self._names.node(self.node.key))
+        scope = scope or scope_of(self._names.node(self.node.key))
         for link, key in self._blocks.items():
             if key is not None and self._names.resolve(link, scope) != key:
                 raise LinkLostError(self.node.key)
-        broken = self._links.broken_at(scope)
+        broken = self.links.broken_at(scope)
         if not broken:
             return []
         graph = self._names.graph
-        return rewritten(graph, self.node, broken.__contains__, self._links.rewrite)
+        return rewritten(graph, self.node, broken.__contains__, self.links.rewrite)
 
 
 class KeptLinks:
@@ -210,11 +239,22 @@ class KeptLinks:
             for link, each in meanings.items()
         }
 
+    def redirect(self, key: NodeKey, heir: NodeKey) -> None:
+        """Let the links that mean the node `key` count as meaning `heir`."""
+        source = scope_of(self._names.node(heir)).source
+        is_near = bool(source) and source == self._scope.source
+        for link, each in self._before.items():
+            if each.key == key:
+                is_exact = is_near and each.is_exact
+                self._before[link] = _Meaning(heir, "", is_near, is_exact)
+
     def broken_at(self, scope: LinkScope) -> set[MarkdownLink]:
         """Return the links that the move breaks. `scope` and the names must already
         reflect the move.
         """
         self._scope = scope
+        if scope.source != self._former.source:  # no other program finds its targets
+            self._before = {link: _Meaning(e.key) for link, e in self._before.items()}
         return {link for link in self._before if not self._is_kept(link)}
 
     def _meaning(self, link: MarkdownLink) -> _Meaning:

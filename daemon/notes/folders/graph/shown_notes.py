@@ -30,7 +30,7 @@ from crdt.read_model.rows import read_edges
 from crdt.replica.replica import Replica
 from crdt.store.bodies import body_hashes
 from daemon.formats.markdown.note_bytes import written_note
-from daemon.formats.markdown.note_names import NoteNames, folded
+from daemon.formats.markdown.note_names import NoteNames, last_name
 from daemon.formats.markdown.note_paths import (
     label_name,
     note_origin,
@@ -38,8 +38,9 @@ from daemon.formats.markdown.note_paths import (
     tag_of,
 )
 from daemon.formats.markdown.notes import SUFFIX, TAGGED, is_note
+from daemon.formats.numbered_names import numbered_names
 from daemon.formats.records import ExportedNode
-from daemon.notes.folders.note_paths import marked_path
+from daemon.notes.folders.baseline import KeysByValue
 from daemon.notes.folders.plan.states import NodeNow
 from daemon.notes.moving.places import NewFilePlaces, new_note_folder
 
@@ -56,6 +57,7 @@ class ShownNotes:
         self._source = source
         self._has_new_thoughts = has_new_thoughts
         self._items: dict[NodeKey, str] = {}
+        self._by_name = KeysByValue[str]()
         self._names: NoteNames | None = None
 
     def now(self, replica: Replica, key: NodeKey) -> NodeNow | None:
@@ -97,12 +99,14 @@ class ShownNotes:
             or origin.source != self._source
             or is_mixture(node)
         ):
-            if self._items.pop(key, None) is not None:
-                self._names = None
-            return None
-        if self._items.get(key) != origin.item:
-            self._items[key] = origin.item
+            origin = None
+        if (before := self._items.get(key)) != (origin and origin.item):
             self._names = None
+            if before is not None:
+                self._by_name.remove(last_name(self._items.pop(key)), key)
+            if origin is not None:
+                self._items[key] = origin.item
+                self._by_name.add(last_name(origin.item), key)
         return origin
 
     def forget_names(self) -> None:
@@ -130,17 +134,12 @@ class ShownNotes:
             path = label_name(node.label) or path  # nobody has chosen its key
         if "/" in path and NewFilePlaces(replica).is_shared(self._source, path):
             path = basename(path)
-        folder = "" if "/" in path else new_note_folder(replica, self._source)
-        item = join(folder, f"{path}{SUFFIX}")
-        if node.type == TOPIC_TYPE and self._has_namesake(node.key, item):
-            item = marked_path(item, node.key)  # else it would take that note's links
-        return Origin(self._source, item)
-
-    def _has_namesake(self, key: NodeKey, item: str) -> bool:
-        """Whether another note has the same file name."""
-        name = folded(basename(item))
-        others = (each for other, each in self._items.items() if other != key)
-        return any(folded(basename(each)) == name for each in others)
+        if "/" in path:
+            return Origin(self._source, f"{path}{SUFFIX}")
+        # With the name of a note in any folder, it could take that note's links.
+        names = numbered_names(path, SUFFIX)
+        name = next(e for e in names if {*self._by_name[last_name(e)]} <= {node.key})
+        return Origin(self._source, join(new_note_folder(replica, self._source), name))
 
     def content(self, replica: Replica, key: NodeKey) -> bytes:
         """Return the bytes of the note of a visible node."""

@@ -108,7 +108,7 @@ def test_a_key_in_use_is_never_taken(tmp_path: Path) -> None:
 
 
 def test_merged_duplicates_lose_nothing(tmp_path: Path) -> None:
-    """The kept node wins where both say something; texts and links are joined."""
+    """Texts and links are joined; a second value is in a conflict copy."""
     with reading(tmp_path) as (device, reader):
         write(device, MergeNode("roof", "mill"))
 
@@ -116,7 +116,8 @@ def test_merged_duplicates_lose_nothing(tmp_path: Path) -> None:
         assert reader.body("mill") == (
             "It stands by the river.\n\nThe roof\n\nIt leaks."
         )
-        assert edges(reader) == {("town", "child", "mill", 3.0)}
+        ((_, _, copy, _),) = edges(reader) - {("town", "child", "mill", 3.0)}
+        assert reader.node(copy).metadata["built"] != 1870
         (last, *_) = reader.history("roof", limit=9)
         assert last.changed == ["deleted"]  # not what the program notes for itself
         write(device, RestoreNode("roof"))

@@ -50,12 +50,12 @@ def test_a_note_has_the_name_that_people_use(key: str, label: str, path: str) ->
 def test_a_note_of_a_folder_keeps_its_name() -> None:
     """However little it says, and whether or not links can have its name.
 
-    It may have another one than its node by now; a second folder is one of its own.
+    It may have another one than its node by now.
     """
     for key, item, path in (
         ("n12", "n12.md", "n12"),
         ("tea", "a/[x] C#.md", "a/[x] C#"),
-        ("notes/tea", "tea.md", "notes/tea"),
+        ("notes/tea", "tea.md", "tea"),
     ):
         assert _paths((key, "Lighthouse"), origin=Origin("notes", item)) == [path]
     nodes = ("n12", "Lighthouse"), ("[x] C#", "")
@@ -64,14 +64,14 @@ def test_a_note_of_a_folder_keeps_its_name() -> None:
 
 def test_no_two_notes_have_the_same_name() -> None:
     """Nor in another case, another form of Unicode, or another folder."""
-    assert _paths(("Foot", ""), ("foot", "")) == ["Foot", "foot 2"]
+    assert _paths(("Foot", ""), ("foot", "")) == ["Foot", "foot 1"]
     assert _paths(("caf\u00e9", ""), ("cafe\u0301", "")) == [
         "caf\u00e9",
-        "cafe\u0301 2",
+        "cafe\u0301 1",
     ]
     assert _paths(("n1", "Mill"), ("n2", "mill"), ("old/Mill", "")) == [
-        "Mill 2",
-        "mill 3",
+        "Mill 1",
+        "mill 2",
         "old/Mill",
     ]
 
