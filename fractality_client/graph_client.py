@@ -192,25 +192,31 @@ class GraphClient:
 
     @overload
     def resonant(
-        self, key: str, *, threshold: float = ..., limit: int = ..., circle: None = None
+        self,
+        key: str,
+        *,
+        threshold: float | None = ...,
+        limit: int = ...,
+        circle: None = None,
     ) -> list[shapes.Resonance]: ...
 
     @overload
     def resonant(
-        self, key: str, *, threshold: float = ..., limit: int = ..., circle: str
+        self, key: str, *, threshold: float | None = ..., limit: int = ..., circle: str
     ) -> list[shapes.PostMatch]: ...
 
     def resonant(
         self,
         key: str,
         *,
-        threshold: float = 0.5,
+        threshold: float | None = None,
         limit: int = 20,
         circle: str | None = None,
     ) -> list[shapes.Resonance] | list[shapes.PostMatch]:
         """Return the nodes that are close in meaning to a node, the closest first.
 
         With the name or id of a `circle`, return the posts of others that match it.
+        Without a `threshold`, the daemon's own applies.
         """
         path = node_path(key, "resonant")
         query: Query = {"threshold": threshold, "limit": limit, "circle": circle}
