@@ -4,7 +4,7 @@ Rule: all members get nearly the same order, because votes that are spread thinl
 many texts are inconclusive. Guests are numerous, so each gets a random order.
 """
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from fractions import Fraction
 from typing import Final
 
@@ -23,14 +23,18 @@ def round_of(
     texts: Mapping[bytes, ToldText],
     stances: Stances,
     people: Mapping[bytes, int],
+    with_excerpts: Container[bytes] = (),
 ) -> list[bytes]:
     """Return the ids of the texts on which a member has not voted, the best first.
 
-    `people` has the number of people behind each topic's label. Equal texts come once.
+    `people` has the number of people behind each topic's label. Equal titles come
+    once, except for the posts `with_excerpts`, which say more than their titles.
     """
     counts = {id_: StanceCount.of(on_it.values()) for id_, on_it in stances.items()}
-    met = {texts[id_].text for id_, on_it in stances.items() if voter in on_it}
-    return ranked_texts(texts, counts, people, met)
+    voted = {id_ for id_, on_it in stances.items() if voter in on_it}
+    met = {texts[id_].text for id_ in voted if id_ not in with_excerpts}
+    left = {id_: each for id_, each in texts.items() if id_ not in voted}
+    return ranked_texts(left, counts, people, met, with_excerpts)
 
 
 def ranked_texts(
@@ -38,6 +42,7 @@ def ranked_texts(
     counts: Mapping[bytes, StanceCount],
     people: Mapping[bytes, int],
     left_out: Iterable[str] = (),
+    with_excerpts: Container[bytes] = (),
 ) -> list[bytes]:
     """Return the ids of distinct texts, sorted by how informative one more vote would
     be. `people` has the number of authors behind each topic's label.
@@ -47,7 +52,9 @@ def ranked_texts(
     met = set(left_out)
     found = []
     for id_ in sorted(texts, key=lambda each: (-worths[kinds[each]], each)):
-        if texts[id_].text not in met:
+        if id_ in with_excerpts:
+            found.append(id_)
+        elif texts[id_].text not in met:
             met.add(texts[id_].text)
             found.append(id_)
     return found

@@ -7,7 +7,6 @@ Rules of this file:
 2. A marker is not the id of any post, so it never makes a vote count for a topic.
 """
 
-import hashlib
 from collections import Counter, defaultdict
 from collections.abc import Container, Iterable, Mapping, Sequence
 from enum import StrEnum
@@ -16,10 +15,7 @@ from typing import Final
 import msgspec
 
 from consensus.records.contribution import Author
-from consensus.records.vote import MAX_NAMED, Choice, Vote
-
-TEXT_MARK: Final = hashlib.sha256(b"fractality/1 vote on a contribution").digest()
-PASS_MARK: Final = hashlib.sha256(b"fractality/1 pass on a contribution").digest()
+from consensus.records.vote import MAX_NAMED, PASS_MARK, TEXT_MARK, Choice, Vote
 
 
 class Stance(StrEnum):

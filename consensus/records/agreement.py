@@ -5,7 +5,8 @@ Specification: docs/protocol/vote.md. Rules of this file:
 1. A vote follows the contributions that it names, never the key of a node: one member
    can change a key with a wrong date.
 2. A member has one vote on each node: the newest that counts for it.
-3. The result depends on the sets of the circle only, so it is equal on all devices.
+3. A vote on a label ends when that post is changed or withdrawn.
+4. The result depends on the sets of the circle only, so it is equal on all devices.
 """
 
 from collections import Counter, defaultdict
@@ -60,7 +61,15 @@ def votes_by_node(
             former = found[key].get(vote.author)
             if former is None or _age(vote) < _age(former):
                 found[key][vote.author] = vote
-    return found
+    # Only now, so that an ended vote does not bring back the one that it replaced.
+    return {
+        key: {
+            author: vote
+            for author, vote in newest.items()
+            if vote.key in standing or not vote.is_on_post
+        }
+        for key, newest in found.items()
+    }
 
 
 def tally(votes: NodeVotes) -> VoteCount:

@@ -36,6 +36,9 @@ MAX_VOTE_BYTES: Final = 384
 """More than any vote needs; longer ones are refused before decoding."""
 VOTES_OF_AN_AUTHOR: Final = 500
 """How many votes of an author are kept; older ones are dropped."""
+TEXT_MARK: Final = hashlib.sha256(b"fractality/1 vote on a contribution").digest()
+PASS_MARK: Final = hashlib.sha256(b"fractality/1 pass on a contribution").digest()
+"""Either marker among a vote's names says that its key is the id of a post."""
 
 type ConsensusKey = bytes
 """The key of a consensus node (32 bytes)."""
@@ -68,6 +71,11 @@ class Vote(msgspec.Struct, frozen=True):
     def names(self) -> Sequence[bytes]:
         """The ids of contributions that the author saw in the node, in order."""
         return _split(self.joined_names)
+
+    @property
+    def is_on_post(self) -> bool:
+        """Whether `key` is the id of the post that the author saw."""
+        return TEXT_MARK in self.joined_names or PASS_MARK in self.joined_names
 
 
 class _Wire(msgspec.Struct, frozen=True, array_like=True, forbid_unknown_fields=True):

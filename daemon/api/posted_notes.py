@@ -7,6 +7,7 @@ import msgspec
 from crdt.ids import NodeKey
 from daemon.api.service import Service
 from daemon.circles.publishing.own_posts import OwnPost, OwnPosts
+from daemon.circles.publishing.responses import responses_to_own_posts
 
 
 class PostsInCircle(msgspec.Struct, frozen=True):
@@ -16,6 +17,8 @@ class PostsInCircle(msgspec.Struct, frozen=True):
     circle_name: str
     ids: list[str]
     titles: list[str]
+    replies: int
+    """Other people's replies, which go if these posts are withdrawn."""
 
 
 async def posts_of_notes(
@@ -32,5 +35,9 @@ async def posts_of_notes(
         if posts := await service.note_posting.read(circle.records, chosen):
             ids = [each.published.contribution.id.hex() for each in posts]
             titles = [each.title for each in posts]
-            found.append(PostsInCircle(circle.id.hex(), circle.name, ids, titles))
+            replies = responses_to_own_posts(circle.records).replies
+            count = sum(replies[each.reference] for each in posts)
+            found.append(
+                PostsInCircle(circle.id.hex(), circle.name, ids, titles, count)
+            )
     return found

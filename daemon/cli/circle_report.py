@@ -8,6 +8,7 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import Final
 
+from daemon.cli.circles import SHORT_KEY
 from daemon.cli.text import many, safe_line
 from daemon.client import Document
 
@@ -86,7 +87,7 @@ def hidden_lines(report: Document) -> Iterator[str]:
 
 def result_lines(report: Document) -> Iterator[str]:
     """Yield a report's opinion groups, posts by verdict and vote table as Markdown."""
-    groups, texts = report["groups"], report["texts"]
+    groups, texts = report["groups"], _told_apart(report["texts"])
     yield f"{_CONFIDENCE}\n"
     yield from _group_lines(report) if groups else [TALLIES[report["basis"]]]
     for verdict, meaning in (_WITH_GROUPS if groups else _WITHOUT_GROUPS).items():
@@ -105,7 +106,7 @@ def result_lines(report: Document) -> Iterator[str]:
 
 
 def _group_lines(report: Document) -> Iterator[str]:
-    texts = {each["id"]: each for each in report["texts"]}
+    texts = {each["id"]: each for each in _told_apart(report["texts"])}
     yield (
         f"## Leanings\n\nThe votes show {len(report['groups'])} leanings. Many people"
         " usually stand between them. Who leans which way is not shown. People"
@@ -118,6 +119,17 @@ def _group_lines(report: Document) -> Iterator[str]:
             votes = each["groups"][at]
             stance = "Agrees" if _lead(votes) > 0 else "Disagrees"
             yield f"- {stance}: “{_text(each['text'])}” ({votes_in_words(votes)})"
+
+
+def _told_apart(texts: Sequence[Document]) -> list[Document]:
+    """Add its id to each post whose title another post has, too."""
+    uses = Counter(each["text"] for each in texts)
+    return [
+        {**each, "text": f"{each['text']} ({each['id'][:SHORT_KEY]})"}
+        if uses[each["text"]] > 1
+        else each
+        for each in texts
+    ]
 
 
 def _listed(texts: Sequence[Document]) -> Iterator[str]:

@@ -26,6 +26,12 @@ def circle_path(circle: Document, part: str = "") -> str:
     return f"{route}/{part}" if part else route
 
 
+def with_replies(count: int) -> str:
+    """Return the words that name the replies which go with a withdrawal, if any."""
+    noun = "reply" if count == 1 else "replies"
+    return f", with {count:,} {noun} of other members" if count else ""
+
+
 def chosen_circle(client: Client, text: str | None) -> Document:
     """Return the circle with the name or id `text`; without `text` the only one.
 

@@ -183,7 +183,9 @@ def test_the_consensus_opens_as_a_mind_map(browser, circle):
         expect(items).to_have_count(len(texts))
         for each in texts:
             votes = "{affirm} for, {dissent} against, {passed} passed. (Members)"
-            item = items.and_(topic(page, each["text"]))
+            author = "You" if each["mine"] else each["alias"]
+            label = author if each["text"] == node["label"] else each["text"]
+            item = items.and_(topic(page, label))
             expect(item).to_have_attribute(
                 "aria-description", votes.format(**each["votes"])
             )

@@ -118,7 +118,7 @@ def test_the_command_replays_a_story_exactly(simulators, tmp_path):
 
 @pytest.mark.parametrize("seed", range(6))
 def test_the_stores_of_a_circle_have_just_what_they_should(seed, tmp_path):
-    """Members post, decline, reply, correct, withdraw and leave."""
+    """Members post, decline, reply, vote, correct, withdraw and leave."""
     command = sys.executable, "-m", "tests.support.household.circle_stories", str(seed)
 
     done = subprocess.run(

@@ -263,6 +263,78 @@ def test_the_commands(circle):
     assert [*posts(circle)] == ["Binary heaps"]
 
 
+def affirm(circle):
+    """Let Ben agree with the one post, once he is asked about it with its text."""
+    wait_until(lambda: any(e["body"] for e in circle.get(1, "round")["items"]))
+    (asked,) = circle.get(1, "round")["items"]
+    vote = {"contribution": asked["id"], "vote": "affirm"}
+    circle.members[1].api.request("POST", f"{circle.route}/votes", vote)
+    wait_until(lambda: agreeing(circle, 0) == 1)
+    return asked["body"]
+
+
+def agreeing(circle, member):
+    return sum(e["members"]["affirm"] for e in circle.get(member, "report")["texts"])
+
+
+def test_a_vote_ends_with_the_words_that_its_voter_saw(circle):
+    """Also beyond the excerpt. The author is told first, and the voter asked again."""
+    start = "The roof is old. " * 40 + "\n\n" + "The wall is wet. " * 40 + "\n\n"
+    wish = ("circle", "post-notes", "House", "--whole", "--yes")
+    write(circle, "House", f"{start}We should sell.")
+    TODAY.run(circle.members[0].home, *wish)
+    wait_until(lambda: any(e["whole"] for e in circle.get(1, "posts")["items"]))
+    assert affirm(circle).endswith("We should sell.")
+    assert "loses" not in TODAY.run(circle.members[0].home, *wish).stderr
+    assert agreeing(circle, 0) == 1
+
+    write(circle, "House", f"{start}We must never sell.")
+    assert preview(circle, changed=True)["House"]["changes"] == ["whole"]
+    assert "loses 1 vote" in TODAY.run(circle.members[0].home, *wish).stderr
+
+    assert agreeing(circle, 0) == 0
+    wait_until(lambda: "never sell" in str(circle.get(1, "round")["items"]))
+    assert circle.get(1, "report") == circle.get(0, "report")
+
+
+def test_new_links_alone_cost_no_vote(circle):
+    """The words are those that the voter saw."""
+    write(circle, "Barn", "It is red.")
+    write(circle, "Yard", "It is next to [[Barn|the red house]].")
+    options = {"whole": True, "keys": ["Yard"]}
+    post(circle, preview(circle, **options).values(), "whole", with_whole_notes=True)
+    affirm(circle)
+
+    rows = preview(circle, whole=True, keys=["Yard", "Barn"])
+    done = post(circle, rows.values(), "whole", with_whole_notes=True)
+
+    assert (done["updated"], rows["Yard"]["whole_changed"]) == (1, False)
+    assert agreeing(circle, 0) == 1
+
+
+def test_the_command_leaves_members_with_what_it_showed(circle):
+    """No former text of a title that is sent alone, and no unticked post."""
+    wish = ("circle", "post-notes", "--folder", "Vault/OS", "--yes")
+    home = circle.members[0].home
+    TODAY.run(home, *wish, "--whole")
+    assert "Segments" in posts(circle)["Paging"]["excerpt"]
+
+    shown = TODAY.run(home, *wish, "--whole", "--untick", "Segments").stderr
+    assert "is withdrawn" in shown
+    assert "Segments" not in str(posts(circle))
+
+    assert "its whole note is removed" in TODAY.run(home, *wish).stderr
+    wait_until(
+        lambda: (
+            {
+                e["title"]: (e["excerpt"], e["whole"])
+                for e in circle.get(1, "posts")["items"]
+            }
+            == dict.fromkeys(("OS", "Paging"), ("", False))
+        )
+    )
+
+
 def test_a_renamed_note_stays_posted(circle):
     """With its headings, and also if a new note takes its former key."""
     text = "All of this is about graphs.\n## Shortest paths\n"
@@ -340,10 +412,8 @@ def test_a_whole_note_needs_its_own_consent(circle):
     assert "[Paging](post:" in rows["Sorting"]["whole"]
     post(circle, [rows["Sorting"]], "whole")
     assert not posts(circle)["Sorting"]["whole"]
-    ben, path = (
-        circle.members[1].api,
-        f"{circle.route}/posts/{posts(circle)['Sorting']['id']}",
-    )
+    address = circle.get(0, "posts")["items"][0]["key"]
+    ben, path = circle.members[1].api, f"{circle.route}/posts/{address}"
 
     def wait_for(text):
         wait_until(lambda: ben.request("GET", path).document.get("text") == text)

@@ -7,8 +7,7 @@ from typing import Final
 from aiohttp import web
 
 from consensus.embedding.published_models import ENGLISH
-from consensus.opinions.stances import PASS_MARK
-from consensus.records.vote import Choice
+from consensus.records.vote import PASS_MARK, Choice
 from consensus.rule.parameters import Preset
 from crdt.errors import InvalidError
 from crdt.ids import AuthorKey

@@ -131,6 +131,8 @@ class ContributionDocument(msgspec.Struct, frozen=True):
     """Whether a guest proposed it. Then `author` and `alias` are empty."""
     excerpt: str = ""
     """Its excerpt as Markdown; only in a list, and not if it is hidden."""
+    whole: bool = False
+    """Whether it has a whole note; only in a list."""
 
 
 class ContributionList(msgspec.Struct, frozen=True):

@@ -32,6 +32,7 @@ from daemon.circles.publishing.publishing import (
     ENCRYPTED,
     EXCERPT_REMOVED,
     ON_MAP,
+    VOTES_LOST,
     WITH_GUESTS,
     WITHDRAWN,
 )
@@ -66,6 +67,8 @@ async def get_preview(call: Call) -> web.Response:
     replaced = (
         [] if draft.is_out or not draft.former else [draft.former.contribution.id]
     )
+    if replaced:
+        notice += f" {VOTES_LOST}"
     if await circle.records.excerpts(replaced):
         notice += f" {EXCERPT_REMOVED}"
     return json_response(
@@ -164,6 +167,8 @@ async def list_contributions(
     items = [
         _document(circle, text, places, excerpts.get(_told(text).id)) for text in page
     ]
+    whole = {each.hex() for each in ids if circle.records.sets.has_whole_note(each)}
+    items = [replace(each, whole=each.id in whole) for each in items]
     items = await asyncio.to_thread(_with_votes, items, opinions, circle.records.author)
     return json_response(shapes.ContributionList(items, following))
 

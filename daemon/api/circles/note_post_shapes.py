@@ -82,6 +82,8 @@ class NotePreviewContent(NoteSelection, frozen=True):
     """With `changed`: also offer the new notes of posted folders."""
     link_names: LinkNameChoice | None = None
     """Without it, the names of unposted notes are hidden."""
+    withdraw_unticked: bool = False
+    """Whether you will withdraw the posts of `unticked`, so that no text names them."""
 
 
 class RelatedPost(msgspec.Struct, frozen=True):
@@ -126,6 +128,13 @@ class NotePreviewItem(msgspec.Struct, frozen=True):
     posted_whole: bool
     difference: list[ChangedLines]
     """How the text differs from the posted one."""
+    posted_id: str | None
+    whole_changed: bool
+    """Whether `whole` has other words than the posted whole note, if there is one."""
+    votes: int
+    """Members' votes on the post. They are lost if any of its words change."""
+    replies: int
+    """Other people's replies, which go if the post is withdrawn."""
 
 
 class NotePreview(msgspec.Struct, frozen=True):
@@ -153,7 +162,9 @@ class NotePostItem(Request, frozen=True):
     title: str
     heading: str | None = None
     excerpt: str | None = None
-    """Null sends the title alone. A post that keeps its title keeps its excerpt."""
+    """Null sends the title alone. A post that keeps its title keeps its excerpt,
+    unless the request has `replace_texts`.
+    """
     parent: NoteOrHeading | None = None
     links: Annotated[list[NoteOrHeading], msgspec.Meta(max_length=MAX_LINKS)] | None = (
         None
@@ -181,6 +192,8 @@ class NotePostsContent(Request, frozen=True):
     """Like `declined`, for notes and headings. They start unticked from now on."""
     link_names: LinkNameChoice | None = None
     """The choice with which the texts were previewed. It is remembered."""
+    replace_texts: bool = False
+    """Whether a title that is sent alone withdraws the texts posted with it before."""
 
 
 class NotePostsResult(msgspec.Struct, frozen=True):
@@ -248,3 +261,5 @@ class NoteWithdrawal(msgspec.Struct, frozen=True):
     ids: list[str]
     titles: list[str]
     notice: str
+    replies: int
+    """Other people's replies, which go with these posts."""

@@ -27,6 +27,7 @@ from daemon.circles.publishing.publishing import (
     WHOLE_NOTE_CONSENT,
     WITHDRAWN,
 )
+from daemon.circles.publishing.responses import responses_to_own_posts
 from daemon.formats.timestamps import format_time
 from fractality_client.messages import Message
 
@@ -57,11 +58,12 @@ async def preview_note_posts(
         raise InvalidError("keys", _NOTHING_NAMED)
     await call.service.read(partial(_check_notes, keys=body.keys))
     keys = await _named_keys(call, body)
-    notice = consent_for(circle)
+    notice, responses = consent_for(circle), responses_to_own_posts(circle.records)
 
     def preview(own: OwnPosts) -> shapes.NotePreview:
         names = PreviewedNames(own, body.link_names)
-        items = preview_items(own, body, _with_folders(own, body, keys), names)
+        named = _with_folders(own, body, keys)
+        items = preview_items(own, body, named, names, responses)
         more = _excerpt_consent(circle, has_whole=any(each.whole for each in items))
         declined = sum(each.reason == "declined" for each in items)
         return shapes.NotePreview(
@@ -111,7 +113,9 @@ async def post_note_posts(call: Call, body: shapes.NotePostsContent) -> web.Resp
     stored = await posting.link_names(circle.records)
     choice = body.link_names or shapes.LinkNameChoice(send=False)
     may_name = stored.after(choice.names, send=choice.send).allows
-    done = await posting.post(circle.records, wanted, may_name)
+    done = await posting.post(
+        circle.records, wanted, may_name, replace_texts=body.replace_texts
+    )
     names = stored.changes(choice.names, send=choice.send) if body.link_names else {}
     posted = [each.source for each in wanted]
     await posting.remember_choices(
@@ -179,10 +183,14 @@ async def withdraw_note_posts(
     posts = await posting.read(circle.records, chosen)
     if ids - {*map(_id, posts)}:
         raise NotFoundError(_NO_SUCH_POST)
+    replies = responses_to_own_posts(circle.records).replies
+    lost = sum(replies[each.reference] for each in posts)
     if not body.dry_run:
         await posting.withdraw(circle.records, [each.reference for each in posts])
     titles = [each.title for each in posts]
-    return json_response(shapes.NoteWithdrawal([*map(_id, posts)], titles, WITHDRAWN))
+    return json_response(
+        shapes.NoteWithdrawal([*map(_id, posts)], titles, WITHDRAWN, lost)
+    )
 
 
 @route(

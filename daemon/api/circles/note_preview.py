@@ -21,6 +21,7 @@ from daemon.circles.publishing.note_excerpts import MayName
 from daemon.circles.publishing.note_parts import PostablePart, PostSource
 from daemon.circles.publishing.own_posts import OwnPost, OwnPosts, PostChange
 from daemon.circles.publishing.posted_folders import PostExtent, left_out, new_notes
+from daemon.circles.publishing.responses import PostResponses
 from fractality_client.messages import Message
 
 
@@ -55,6 +56,7 @@ def preview_items(
     body: shapes.NotePreviewContent,
     keys: Sequence[NodeKey],
     names: PreviewedNames,
+    responses: PostResponses,
 ) -> list[shapes.NotePreviewItem]:
     """Return a row for each note or heading; `keys` are the notes that `body` names."""
     ticks = {source_of(each): True for each in body.ticked}
@@ -68,11 +70,19 @@ def preview_items(
     else:
         parts = _named_parts(own, keys, headings=body.headings)
     titles = {source: post.title for source, post in own.by_source.items()}
+    withdrawn = {
+        each.source
+        for each in parts
+        if body.withdraw_unticked and ticks.get(each.source) is False
+    }
+    declined = _declined(own, body, parts)
     offered = offered_posts(
-        parts, own.notes.resolve, titles, ticks, _declined(own, body, parts)
+        parts, own.notes.resolve, titles, ticks, declined, withdrawn=withdrawn
     )
     titles |= {e.draft.source: e.draft.title for e in offered if e.is_ticked}
-    references = {source: own.reference_for(source) for source in titles}
+    references = {
+        source: own.reference_for(source) for source in titles.keys() - withdrawn
+    }
 
     def extent_of(source: PostSource) -> PostExtent:
         post = own.by_source.get(source)
@@ -104,6 +114,7 @@ def preview_items(
                     related=related,
                     references=references,
                     may_name=may_name,
+                    responses=responses,
                 )
             )
     return items
@@ -155,6 +166,7 @@ def _item(
     related: Callable[[PostSource], shapes.RelatedPost],
     references: Mapping[PostSource, Reference],
     may_name: MayName,
+    responses: PostResponses,
 ) -> shapes.NotePreviewItem:
     part, draft = offered.part, offered.draft
     post = own.by_source.get(part.source)
@@ -189,6 +201,10 @@ def _item(
         whole_too_long=whole is None,
         posted_whole=bool(post and post.whole),
         difference=_difference(post, excerpt, whole) if post and changes else [],
+        posted_id=None if post is None else post.published.contribution.id.hex(),
+        whole_changed=post is not None and not post.has_whole_note(whole),
+        votes=responses.votes[post.published.contribution.id] if post else 0,
+        replies=responses.replies[post.reference] if post else 0,
     )
 
 

@@ -55,6 +55,8 @@ class AskedText(msgspec.Struct, frozen=True):
     id: str
     text: str
     by_guest: bool = False
+    body: str = ""
+    """The whole note or else the excerpt, as Markdown. The vote is on it, too."""
 
 
 class RoundDocument(msgspec.Struct, frozen=True):
@@ -142,10 +144,12 @@ async def get_round(call: Call, query: RoundQuery) -> web.Response:
     own = {
         id_.hex(): on_it[me] for id_, on_it in opinions.stances.items() if me in on_it
     }
+    shown = [id_ for id_ in ids[: query.limit] if id_ in texts]
+    bodies = {id_: e.text for id_, e in (await circle.records.excerpts(shown)).items()}
+    bodies |= await circle.records.whole_notes(shown)
     items = [
-        AskedText(id_.hex(), texts[id_].text, texts[id_].by_guest)
-        for id_ in ids[: query.limit]
-        if id_ in texts
+        AskedText(id_.hex(), texts[id_].text, texts[id_].by_guest, bodies.get(id_, ""))
+        for id_ in shown
     ]
     return json_response(
         RoundDocument(

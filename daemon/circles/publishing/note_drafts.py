@@ -8,7 +8,7 @@ can allow other names, as plain words.
 
 import re
 from collections import Counter
-from collections.abc import Callable, Container, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from functools import partial
 from typing import Final, Literal
 
@@ -88,12 +88,15 @@ def offered_posts(
     posted: Mapping[PostSource, str],
     ticks: Mapping[PostSource, bool],
     declined: Container[PostSource] = (),
+    *,
+    withdrawn: Iterable[PostSource] = (),
 ) -> list[OfferedPost]:
     """Return a preview row for each part; of equal headings in one note, only for the
     first.
 
     `posted` has the titles that are posted already, `ticks` the person's selections,
-    and `declined` the rows that the person unticked or withdrew before.
+    and `declined` the rows that the person unticked or withdrew before. No text names
+    the posts that are about to be `withdrawn`.
     """
     first: dict[PostSource, PostablePart] = {}
     for part in parts:
@@ -126,7 +129,7 @@ def offered_posts(
         for source, reason in reasons.items()
         if reason not in UNPOSTABLE and ticks.get(source, reason is None)
     }
-    public = ticked | posted.keys()
+    public = ticked | (posted.keys() - withdrawn)
     return [
         OfferedPost(part, draft_of(part, public, resolve), at in ticked, reasons[at])
         for at, part in first.items()

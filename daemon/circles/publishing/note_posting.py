@@ -4,7 +4,9 @@ Rules of this file:
 
 1. Only `post` and `post_statements` send texts: those that a preview has shown.
 2. They check all texts before they send any.
-3. No error and no log contains the text of a person.
+3. An update of any words signs a new contribution. Votes name its id, so those on the
+   former words end everywhere, also at a relay that gets only titles.
+4. No error and no log contains the text of a person.
 """
 
 import asyncio
@@ -19,6 +21,7 @@ from collections.abc import (
 from typing import TYPE_CHECKING, Final, Protocol
 
 import msgspec
+from msgspec.structs import replace
 
 from consensus.records.contribution import (
     Contribution,
@@ -93,7 +96,7 @@ class WantedPost(msgspec.Struct, frozen=True):
     source: PostSource
     title: str
     excerpt: str | None = None
-    """None sends the title alone."""
+    """None sends the title alone, and a post that keeps its title keeps its texts."""
     parent: PostSource | None = None
     links: Sequence[PostSource] | None = None
     """The linked posts; with None, the links and the parent are taken from the note."""
@@ -126,8 +129,14 @@ class _Planned(msgspec.Struct, frozen=True):
 
     @property
     def kept(self) -> OwnPost | None:
-        """The existing post if its title is unchanged, so that it keeps its votes."""
-        return self.former if self.former and self.former.title == self.title else None
+        """The existing post if its words are unchanged, so that it keeps its votes."""
+        former = self.former
+        if former is None or former.title != self.title:
+            return None
+        if self.excerpt is None:
+            return former
+        is_same = (former.excerpt or "") == self.excerpt
+        return former if is_same and former.has_whole_note(self.whole) else None
 
     @property
     def is_unchanged(self) -> bool:
@@ -189,14 +198,19 @@ class NotePosting:
         records: CircleRecords,
         wanted: Sequence[WantedPost],
         may_name: MayName = no_names,
+        *,
+        replace_texts: bool = False,
     ) -> PostingResult:
-        """Send the wanted posts that are new or changed.
+        """Send the wanted posts that are new or changed. With `replace_texts`, one
+        without an excerpt loses the texts and links that it had.
 
         Raises `InvalidError`, `EmbeddingError`, or `ConflictError` beyond the quota or
         for a former member; then nothing was sent.
         """
         async with self._turn:
             plan = await self.read(records, lambda own: _plan(own, wanted, may_name))
+            if replace_texts:
+                plan = [replace(each, excerpt=each.excerpt or "") for each in plan]
             posts = await self._send_titles(records, plan)
             due = [each for each in plan if not each.is_unchanged]
             await records.put_excerpts(
@@ -307,7 +321,7 @@ class NotePosting:
     async def _send_titles(
         self, records: CircleRecords, plan: Sequence[_Planned]
     ) -> dict[Reference, Contribution]:
-        """Embed and post the new or changed titles; return all posts by reference."""
+        """Sign the new or changed posts; return all posts by reference."""
         posts = {e.reference: e.kept.published.contribution for e in plan if e.kept}
         new = [(at, each) for at, each in enumerate(plan) if each.kept is None]
         if not new:
@@ -319,7 +333,8 @@ class NotePosting:
         for (at, each), embedding in zip(new, embeddings, strict=True):
             if not any(embedding.vector):
                 raise InvalidError(f"items[{at}].title", NO_MEANING)
-            sequence = next_sequence(sequence)
+            # With the clock, concurrent updates differ in id, and the later one wins.
+            sequence = max(next_sequence(sequence), now_ms if each.former else 0)
             post = posts[each.reference] = _post(
                 records, each.reference, sequence, each.title, embedding, now_ms=now_ms
             )
@@ -403,7 +418,7 @@ def _checked(post: WantedPost, at: int) -> WantedPost:
         check_whole_note_text(post.whole or "")
     except InvalidError as error:
         raise InvalidError(f"items[{at}].{field}", error.detail) from None
-    return msgspec.structs.replace(post, title=title)
+    return replace(post, title=title)
 
 
 def _planned(

@@ -7,6 +7,7 @@ import msgspec
 
 from consensus.records.contribution import Reference
 from consensus.records.excerpt import Excerpt
+from consensus.records.whole_note import without_post_links
 from crdt.graph.records import Metadata
 from crdt.ids import NodeKey
 from crdt.roster.circle_keys import CircleIdentity
@@ -56,6 +57,10 @@ class OwnPost(msgspec.Struct, frozen=True):
         if self.record is not None:
             return self.record.text
         return None if self.edit is None and self.whole is None else ""
+
+    def has_whole_note(self, whole: str | None) -> bool:
+        """Whether its whole note has the words of `whole`, whatever they link to."""
+        return without_post_links(self.whole or "") == without_post_links(whole or "")
 
 
 class OwnPosts:

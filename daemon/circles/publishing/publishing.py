@@ -68,6 +68,9 @@ NO_EXCERPT_AT_RELAY: Final = "The circle's relay cannot read them."
 EXCERPT_REMOVED: Final = (
     "The new text replaces a post that has an excerpt, and is sent without one."
 )
+VOTES_LOST: Final = (
+    "Votes on the former text no longer count, and their voters are asked again."
+)
 WITHDRAWN: Final = (
     "It is withdrawn: it no longer takes part in consensus, and each device of the"
     " circle deletes its text when it learns of this. Members who have read it may keep"

@@ -85,6 +85,13 @@ class Reporting:
             facets = await self.facets(circle, nodes[topic.key])
             people = {each.label_id: each.people for each in facets} | people
         found = await self.opinions(circle)
+        held = circle.records.sets.maps
+        with_excerpts = {
+            post.name.id
+            for post in held[ItemKind.CONTRIBUTION]
+            if held[ItemKind.EXCERPT].get(post.author, post.slot)
+        }
+        me = circle.records.author
         return await asyncio.to_thread(
-            round_of, circle.records.author, found.texts, found.stances, people
+            round_of, me, found.texts, found.stances, people, with_excerpts
         )

@@ -520,10 +520,12 @@ class CircleRecords:
     async def _retract(self, posts: Iterable[Contribution]) -> None:
         circle, author = self.circle, self.author
         sequence = self.sets.maps[ItemKind.CONTRIBUTION].largest_sequence(author)
-        epoch = epoch_at(self._clocks.wall_ms())
+        now_ms = self._clocks.wall_ms()
+        epoch = epoch_at(now_ms)
         retractions = []
         for each in posts:
-            sequence = next_sequence(sequence)
+            # The clock lets it win over an earlier update on another device.
+            sequence = max(next_sequence(sequence), now_ms)
             retractions.append(
                 retract(
                     circle,

@@ -7,7 +7,7 @@ import { Facets } from "../opinions/facets.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { texts } from "../texts/texts.ts";
 import { changesCircles } from "../opinions/changes.ts";
-import { PostText } from "../posting/post_text.tsx";
+import { PostText } from "../previews/post_text.tsx";
 import { changesTopics } from "./topics/changes.ts";
 import { OwnNotes } from "./topics/own_notes.tsx";
 import { TopicVotes } from "./topics/votes.tsx";

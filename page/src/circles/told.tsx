@@ -2,6 +2,7 @@
 
 import { useState } from "preact/hooks";
 import { askToPost } from "../actions/asking.ts";
+import { ask } from "../api/client.ts";
 import type { DaemonEvent } from "../api/event_stream.ts";
 import type { CircleDocument, NodeDocument } from "../api/schema.ts";
 import { useAnswer } from "../api/use_answer.ts";
@@ -70,14 +71,15 @@ interface OfferProps {
 /** Finds a thought or a folder to post; nothing leaves before the person has seen it. */
 function Offer({ circle, told, onChange }: OfferProps) {
   const [chosen, setChosen] = useState<NodeDocument | null>(null);
-  const [isPicking, setPicking] = useState(false);
-  const folders = useAnswer("GET /v1/tree/folders", { space: null }).value?.items ?? [];
+  const [folders, setFolders] = useState<readonly string[] | null>(null);
+  const pickFolder = async () =>
+    setFolders((await ask("GET /v1/tree/folders", { space: null })).items);
   const close = () => {
     setChosen(null);
     onChange();
   };
   const postFolder = (folder: string | null) => {
-    setPicking(false);
+    setFolders(null);
     if (folder !== null) {
       askToPost({ circle: circle.id, notes: { folder } });
     }
@@ -87,7 +89,7 @@ function Offer({ circle, told, onChange }: OfferProps) {
       <h2 class="kind">{words.postMany}</h2>
       <p class="faint">{words.manyWays}</p>
       <p class="posting-many">
-        <Button kind="others" onClick={() => setPicking(true)}>
+        <Button kind="others" onClick={pickFolder}>
           {words.postFolder}
         </Button>
       </p>
@@ -100,13 +102,13 @@ function Offer({ circle, told, onChange }: OfferProps) {
         candidates={MOST_POSTS}
       />
       {chosen && <Tell node={chosen} circle={circle} onClose={close} />}
-      {isPicking && (
+      {folders && (
         <FolderPicker
           spaces={[null]}
           title={words.whichFolder}
           canChoose={(folder) => folders.includes(folder)}
           onChoose={postFolder}
-          onClose={() => setPicking(false)}
+          onClose={() => setFolders(null)}
         />
       )}
     </section>

@@ -8,6 +8,7 @@ import type {
   PlacedTopicDocument,
 } from "../api/schema.ts";
 import { words as topicWords } from "../circles/topics/texts.ts";
+import { gistOf } from "../opinions/gist.ts";
 import { words as opinions } from "../opinions/words.ts";
 import { texts } from "../texts/texts.ts";
 import { words } from "./texts.ts";
@@ -99,24 +100,28 @@ function remarkOf(linked: readonly string[]): string {
   return linked.length > 0 ? `${topicWords.linkedWith} ${linked.join(", ")}` : "";
 }
 
-/** Only a text has votes beside it, and they are the votes on that text. */
-function leavesOf(topics: ReadonlyMap<string, unknown>, voted: VotedPosts): Listed[] {
+/** Only a text has votes beside it, and they are the votes on that text. A post does not repeat its parent's title. */
+function leavesOf(topics: ReadonlyMap<string, string>, voted: VotedPosts): Listed[] {
   const listed: Listed[] = [];
-  const facetOf = new Map<string, string>();
+  const facetOf = new Map<string, { key: string; label: string }>();
   for (const [topic, facets] of [...voted.facets].filter(([key]) => topics.has(key))) {
-    for (const { label, people, members } of facets) {
+    const named = facets.filter(({ label }) => label.text !== topics.get(topic));
+    for (const { label, people, members } of named) {
       const [key, parent] = [`facet ${label.id}`, treeKey(topic)];
       listed.push({ key, label: label.text, parent, light: 0.3, detail: words.talk(people) });
       for (const id of members) {
-        facetOf.set(id, key);
+        facetOf.set(id, { key, label: label.text });
       }
     }
   }
-  const posts = voted.contributions.map(({ id, text, consensus, votes, divided }) => {
+  const posts = voted.contributions.map((post) => {
+    const { id, text, consensus, votes, divided } = post;
     const topic = consensus !== null && topics.has(consensus) ? treeKey(consensus) : OTHERS;
     const count = `${opinions.votes(votes ?? { affirm: 0, dissent: 0, passed: 0 })} (${opinions.results.members})`;
     const detail = divided ? `${count} ${opinions.divided}` : count;
-    return { key: id, label: text, parent: facetOf.get(id) ?? topic, light: DIM, detail };
+    const parent = facetOf.get(id) ?? { key: topic, label: topics.get(consensus ?? "") };
+    const label = text.toLowerCase() === parent.label?.toLowerCase() ? gistOf(post) : text;
+    return { key: id, label, parent: parent.key, light: DIM, detail };
   });
   if (posts.some(({ parent }) => parent === OTHERS)) {
     listed.push({ key: OTHERS, label: words.otherTexts, parent: ROOT, light: DIM });

@@ -1,11 +1,13 @@
 // All that members have told a circle, to search and to vote on.
 
 import { useState } from "preact/hooks";
+import { ask } from "../api/client.ts";
 import type { CircleDocument, StanceCount } from "../api/schema.ts";
 import { useAnswer, useLast } from "../api/use_answer.ts";
 import { changesCircles } from "./changes.ts";
 import { moderation } from "./moderation_texts.ts";
 import { canModerate } from "./question.tsx";
+import { PostText } from "../previews/post_text.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { addressTo } from "../shell/route.ts";
 import { texts } from "../texts/texts.ts";
@@ -90,6 +92,7 @@ function Some({ circle, guests, query, onMore }: SomeProps) {
         {found?.items.map((each) => (
           <li key={each.id}>
             <q dir="auto">{each.text}</q>
+            {(each.excerpt || each.whole) && <PostText text={each.excerpt} loadWhole={each.whole ? () => ask("GET /v1/circles/{id}/posts/{post}", { path: { id, post: each.id } }) : undefined} />}
             <small>
               <bdi>{each.mine ? texts.circles.you : each.by_guest ? moderation.byGuest : each.alias}</bdi> ·{" "}
               {each.hidden && moderation.hidden}

@@ -1,5 +1,6 @@
 // The report of members' and guests' votes, for founders and at the public link.
 
+import type { ComponentChildren } from "preact";
 import type { GuestReport } from "../api/schema.ts";
 import type { OwnVotes } from "./group_layout.ts";
 import { ReportFrame } from "./report_frame.tsx";
@@ -10,9 +11,10 @@ interface GuestReportProps {
   report: GuestReport;
   own?: OwnVotes | undefined;
   words: ReportWords;
+  about?: (id: string) => ComponentChildren;
 }
 
-export function GuestReportView({ report, own, words }: GuestReportProps) {
+export function GuestReportView({ report, own, words, about }: GuestReportProps) {
   const { turnout, access } = report;
   return (
     <ReportFrame name={report.name} about={report} words={words}>
@@ -25,7 +27,7 @@ export function GuestReportView({ report, own, words }: GuestReportProps) {
         {access === "link" ? words.byLink : words.byCodes(turnout.codes)}{" "}
         {turnout.uncounted_guests > 0 && words.uncounted(turnout.uncounted_guests)}
       </p>
-      <Results report={report} own={own} words={words} />
+      <Results report={report} own={own} words={words} about={about} />
     </ReportFrame>
   );
 }

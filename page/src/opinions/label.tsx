@@ -5,7 +5,7 @@ import type { AskedText, CircleDocument } from "../api/schema.ts";
 import { CircleQuestion } from "./question.tsx";
 import { Dialog } from "../shell/dialogs.tsx";
 import { Button } from "../shell/pieces.tsx";
-import { Answers } from "./voting.tsx";
+import { Answers, VotedBody } from "./voting.tsx";
 import { words } from "./words.ts";
 
 /** Returns the label of the node in which an own contribution is, unless the person has voted on it. */
@@ -13,7 +13,11 @@ export async function labelToAsk(id: string, contribution: string): Promise<Aske
   const { items } = await ask("GET /v1/circles/{id}/contributions", { path: { id }, query: { limit: 1000 } });
   const key = items.find((each) => each.id === contribution)?.consensus;
   const node = key ? await ask("GET /v1/circles/{id}/consensus/{key}", { path: { id, key } }) : null;
-  return node?.label_id && node.vote === null ? { id: node.label_id, text: node.label, by_guest: false } : null;
+  if (!node?.label_id || node.vote !== null) {
+    return null;
+  }
+  const post = await ask("GET /v1/circles/{id}/posts/{post}", { path: { id, post: node.label_id } });
+  return { id: post.id, text: post.title, by_guest: false, body: post.text ?? post.excerpt };
 }
 
 export function AskLabel({ circle, label, onClose }: { circle: CircleDocument; label: AskedText; onClose: () => void }) {
@@ -24,6 +28,7 @@ export function AskLabel({ circle, label, onClose }: { circle: CircleDocument; l
       <blockquote class="tell-text" dir="auto">
         {label.text}
       </blockquote>
+      <VotedBody of={label} />
       <p class="faint">{words.seen}</p>
       <div class="dialog-ways">
         <Button onClick={onClose}>{words.sayNothing}</Button>

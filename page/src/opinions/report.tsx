@@ -7,6 +7,7 @@ import { changesCircles } from "./changes.ts";
 import { moderation } from "./moderation_texts.ts";
 import { ErrorLine } from "../shell/pieces.tsx";
 import { addressTo } from "../shell/route.ts";
+import { gistOf } from "./gist.ts";
 import { GuestReportView } from "./guest_report.tsx";
 import { ReportFrame } from "./report_frame.tsx";
 import { ReportList } from "./report_parts.tsx";
@@ -15,15 +16,28 @@ import { useGuestReport } from "./use_guest_report.ts";
 import { Count } from "./voting.tsx";
 import { words } from "./words.ts";
 
+const MOST_POSTS = 1000; // of one request
+
 export function Report({ circle }: { circle: CircleDocument }) {
   const { id, name, has_guests } = circle;
   const joint = useGuestReport(circle);
   const own = useAnswer("GET /v1/circles/{id}/round", { path: { id } }).value?.votes;
+  const posts = useAnswer("GET /v1/circles/{id}/contributions", { path: { id }, query: { mine: false, limit: MOST_POSTS } }, changesCircles).value;
   const { value: report, problem, refresh } = useAnswer("GET /v1/circles/{id}/report", { path: { id } }, changesCircles);
   if (report === null) {
     return <ErrorLine problem={problem} onRetry={refresh} />;
   }
   const { turnout, topics } = report;
+  const gists = new Map(posts?.items.filter((each) => !each.by_guest).map((each) => [each.id, gistOf(each)]));
+  // Like the reader's own place, authors and excerpts are left out of a printed or saved report.
+  const about = (post: string) =>
+    gists.has(post) && (
+      <small class="opinion-own opinion-gist">
+        <a href={addressTo("post", post)} dir="auto">
+          {gists.get(post)}
+        </a>
+      </small>
+    );
   const listedTopics = (
     <>
       <Part title={words.topics}>
@@ -48,7 +62,7 @@ export function Report({ circle }: { circle: CircleDocument }) {
   if (joint !== null) {
     return (
       <>
-        <GuestReportView report={joint} own={own} words={words.results} />
+        <GuestReportView report={joint} about={about} own={own} words={words.results} />
         {listedTopics}
       </>
     );
@@ -60,7 +74,7 @@ export function Report({ circle }: { circle: CircleDocument }) {
         {turnout.hidden ? ` ${moderation.hiddenTexts(turnout.hidden)}` : ""}
         {has_guests && ` ${moderation.withoutGuests}`}
       </p>
-      <Results report={report} own={own} words={words.results} />
+      <Results report={report} about={about} own={own} words={words.results} />
       {listedTopics}
     </ReportFrame>
   );

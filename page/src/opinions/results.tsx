@@ -1,5 +1,6 @@
 // What the votes show, with or without guests: groups, lists, and the table of all posts.
 
+import type { ComponentChildren } from "preact";
 import type {
   CircleReport,
   GuestReport,
@@ -12,15 +13,21 @@ import { OpinionGroups } from "./groups.tsx";
 import { groupName, ReportList, type ReportWords, VoteBar } from "./report_parts.tsx";
 
 const CLAIMS = ["common", "rejected", "divided"] as const;
+const SHORT_ID = 12;
 
 interface ResultsProps {
   report: CircleReport | GuestReport;
   own: OwnVotes | undefined;
   words: ReportWords;
+  /** Says more of a post whose title another one has, too. Only members have that. */
+  about?: ((id: string) => ComponentChildren) | undefined;
 }
 
-export function Results({ report, own, words }: ResultsProps) {
-  const { basis, groups = [], texts = [] } = report;
+type Row = TextResult & { more?: ComponentChildren };
+
+export function Results({ report, own, words, about }: ResultsProps) {
+  const { basis, groups = [] } = report;
+  const texts = toldApart(report.texts ?? [], about);
   const meanings = basis === "sides" ? words.withGroups : words.withoutGroups;
   const having = (verdict: TextVerdict) => texts.filter((each) => each.verdict === verdict);
   const unlisted = report.turnout.texts - texts.length;
@@ -57,6 +64,19 @@ export function Results({ report, own, words }: ResultsProps) {
   );
 }
 
+/** Adds its id to each post whose title another post has, too. */
+function toldApart(rows: readonly TextResult[], about: ResultsProps["about"]): Row[] {
+  const uses = new Map<string, number>();
+  for (const { text } of rows) {
+    uses.set(text, (uses.get(text) ?? 0) + 1);
+  }
+  return rows.map((row) =>
+    uses.get(row.text) === 1
+      ? row
+      : { ...row, text: `${row.text} (${row.id.slice(0, SHORT_ID)})`, more: about?.(row.id) },
+  );
+}
+
 /** Returns the votes on a post, each with whom it counts. */
 function countsOf({ members, guests, groups }: TextResult, words: ReportWords) {
   return [
@@ -66,7 +86,7 @@ function countsOf({ members, guests, groups }: TextResult, words: ReportWords) {
   ];
 }
 
-function Listed({ row, words }: { row: TextResult; words: ReportWords }) {
+function Listed({ row, words }: { row: Row; words: ReportWords }) {
   const lead = ({ affirm, dissent }: StanceCount) => affirm - dissent;
   const counts = countsOf(row, words).filter(
     ({ votes }) => votes.affirm + votes.dissent + votes.passed > 0,
@@ -74,6 +94,7 @@ function Listed({ row, words }: { row: TextResult; words: ReportWords }) {
   return (
     <li>
       <q dir="auto">{row.text}</q>
+      {row.more}
       {counts.map((each) => (
         <VoteBar key={each.name} {...each} inWords={words.votes} />
       ))}
@@ -86,7 +107,7 @@ function Listed({ row, words }: { row: TextResult; words: ReportWords }) {
   );
 }
 
-function Table({ rows, words }: { rows: readonly TextResult[]; words: ReportWords }) {
+function Table({ rows, words }: { rows: readonly Row[]; words: ReportWords }) {
   const [first] = rows;
   if (first === undefined) {
     return null;
@@ -110,7 +131,10 @@ function Table({ rows, words }: { rows: readonly TextResult[]; words: ReportWord
         <tbody>
           {rows.map((row) => (
             <tr key={row.id}>
-              <td dir="auto">{row.text}</td>
+              <td dir="auto">
+                {row.text}
+                {row.more}
+              </td>
               <td>{words.verdicts[row.verdict]}</td>
               {countsOf(row, words).map(({ name, votes }) => (
                 <td

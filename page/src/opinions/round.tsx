@@ -8,7 +8,7 @@ import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { addressTo } from "../shell/route.ts";
 import { HideButton } from "./hiding.tsx";
 import { RoundText } from "./round_parts.tsx";
-import { Answers, vote } from "./voting.tsx";
+import { Answers, VotedBody, vote } from "./voting.tsx";
 import { words } from "./words.ts";
 
 export function Round({ circle }: { circle: CircleDocument }) {
@@ -20,7 +20,8 @@ export function Round({ circle }: { circle: CircleDocument }) {
   const open = value?.items.filter((each) => !answered.some((done) => done.id === each.id)) ?? [];
   // Until the daemon has answered again, its list still has a text that was just hidden.
   const [outdated, setOutdated] = useState<{ list: unknown; id: string } | null>(null);
-  const shown = kept ?? open.find((each) => outdated?.list !== value || each.id !== outdated.id);
+  // The body of a post can arrive after its title.
+  const shown = open.find((each) => each.id === kept?.id) ?? kept ?? open.find((each) => outdated?.list !== value || each.id !== outdated.id);
   if (kept === null && shown !== undefined) {
     setKept(shown);
   }
@@ -43,10 +44,10 @@ export function Round({ circle }: { circle: CircleDocument }) {
   }
   const left = value.left - (value.items.length - open.length);
   return (
-    <RoundText name={words.round} left={left > 0 && words.left(left)} text={shown?.text} instead={left === 0 && words.allVoted}>
+    <RoundText name={words.round} left={left > 0 && words.left(left)} text={shown?.text} instead={left === 0 && words.allVoted} body={shown && <VotedBody of={shown} />}>
       {shown && <Answers circle={id} of={shown} onDone={() => move([...answered, shown], null)} onGone={() => move([...answered, shown], null)} />}
       {shown && <p class="faint">{words.seen}</p>}
-      <p class="circle-consensus-own">
+      <p class="circle-consensus-own opinion-ways">
         <a href={addressTo("circles", id, "report")}>{words.toReport}</a>
         {last && (
           <Button kind="text" onClick={() => undo(last)}>

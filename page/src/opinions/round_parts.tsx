@@ -13,16 +13,19 @@ interface RoundTextProps {
   text: string | undefined;
   /** What is said if there is no text. */
   instead: string | false;
+  /** What the post says below its title. */
+  body?: ComponentChildren;
   children: ComponentChildren;
 }
 
-export function RoundText({ name, left, text, instead, children }: RoundTextProps) {
+export function RoundText({ name, left, text, instead, body, children }: RoundTextProps) {
   return (
     <section class="opinion-round" aria-label={name}>
       <p class="kind">{left}</p>
       <blockquote dir="auto" aria-live="polite">
         {text ?? (instead && <span class="faint">{instead}</span>)}
       </blockquote>
+      {body}
       {children}
     </section>
   );
@@ -36,6 +39,8 @@ export interface StanceButtonProps {
 
 interface StanceButtonsProps {
   text: string;
+  /** Tells apart posts of one title. */
+  id?: string;
   names: Record<Stance, string>;
   /** This person's vote, where it is shown. */
   given: Stance | null | undefined;
@@ -43,14 +48,21 @@ interface StanceButtonsProps {
   onAnswer: (stance: Stance) => unknown;
 }
 
-export function StanceButtons({ text, names, given, Button, onAnswer }: StanceButtonsProps) {
+export function StanceButtons({
+  text,
+  id = text,
+  names,
+  given,
+  Button,
+  onAnswer,
+}: StanceButtonsProps) {
   // The second tap of a double tap must not answer the next text, unread.
-  const [settled, setSettled] = useState(text);
+  const [settled, setSettled] = useState(id);
   useEffect(() => {
-    const timer = setTimeout(() => setSettled(text), DOUBLE_TAP_MS);
+    const timer = setTimeout(() => setSettled(id), DOUBLE_TAP_MS);
     return () => clearTimeout(timer);
-  }, [text]);
-  const isNew = settled !== text;
+  }, [id]);
+  const isNew = settled !== id;
   return (
     // biome-ignore lint/a11y/useSemanticElements: these are buttons, not the fields of a form
     <div class="circle-vote" role="group" aria-label={text} aria-disabled={isNew}>

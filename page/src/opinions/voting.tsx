@@ -1,7 +1,8 @@
 // The three answers to a text, and the count of the votes on it.
 
 import { type Problem, ask } from "../api/client.ts";
-import type { Stance, StanceCount } from "../api/schema.ts";
+import type { AskedText, Stance, StanceCount } from "../api/schema.ts";
+import { PostMarkdown } from "../previews/post_text.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { StanceButtons } from "./round_parts.tsx";
@@ -35,7 +36,16 @@ export function Answers({ circle, of: { id, text }, given, onDone, onGone }: Ans
     });
     onDone?.();
   };
-  return <StanceButtons text={text} names={words.stances} given={given} Button={Button} onAnswer={answer} />;
+  return <StanceButtons id={id} text={text} names={words.stances} given={given} Button={Button} onAnswer={answer} />;
+}
+
+/** The text of a post, in full, because a vote is on all of it. */
+export function VotedBody({ of: { body } }: { of: AskedText }) {
+  return body ? (
+    <div class="opinion-body">
+      <PostMarkdown text={body} />
+    </div>
+  ) : null;
 }
 
 export function Count({ votes, divided }: { votes: StanceCount; divided: boolean }) {

@@ -49,6 +49,31 @@ export function wholeOf(row: NotePreviewItem, extent: Extent): string | null {
   return extent === "whole" ? (row.whole ?? null) : null;
 }
 
+/** Whether sending a row changes the words of a post, which ends the votes on it. */
+export function isReworded(row: NotePreviewItem, excerpt: string | null, extent: Extent): boolean {
+  return (
+    row.posted_id !== null &&
+    (row.title !== row.posted_title ||
+      (excerpt ?? "") !== (row.posted_excerpt ?? "") ||
+      (extent === "whole" ? row.whole_changed : row.posted_whole))
+  );
+}
+
+/** Whether the person has unticked a posted row. One that starts unticked stays posted. */
+export function isTakenBack(row: NotePreviewItem, { ticks }: Choices): boolean {
+  return row.posted_id !== null && ticks.get(idOf(row)) === false;
+}
+
+/** Returns the most that members already have of more than half of the rows. */
+export function postedExtent(rows: readonly NotePreviewItem[]): Extent {
+  const most = (has: (row: NotePreviewItem) => boolean) =>
+    2 * rows.filter(has).length > rows.length;
+  if (most((row) => row.posted_whole)) {
+    return "whole";
+  }
+  return most((row) => row.posted_excerpt !== null) ? "beginning" : "title";
+}
+
 export function bytesOf(text: string): number {
   return new TextEncoder().encode(text).length;
 }

@@ -2,17 +2,15 @@
 
 import { useState } from "preact/hooks";
 import { askToPost } from "../actions/asking.ts";
-import { ask } from "../api/client.ts";
 import type { CircleDocument, ContributionDocument, NotePostDocument } from "../api/schema.ts";
 import { moderation } from "../opinions/moderation_texts.ts";
-import { Question } from "../shell/dialogs.tsx";
-import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { addressIn, addressTo } from "../shell/route.ts";
 import { ago, texts } from "../texts/texts.ts";
 import { hasWords } from "./choices.ts";
 import { Changes, Filter, PostedText, Relatives } from "./post_parts.tsx";
 import { words } from "./texts.ts";
+import { useWithdrawPosts } from "./withdrawal.tsx";
 
 const FIRST_SHOWN = 50;
 
@@ -30,7 +28,7 @@ export function OwnPosts({ circle, posts, newNotes, placed, onChange }: OwnPosts
   const [limit, setLimit] = useState(FIRST_SHOWN);
   const [typed, setTyped] = useState("");
   const [selected, setSelected] = useState<ReadonlySet<string>>(new Set());
-  const [isAsking, setAsking] = useState(false);
+  const { question, withdraw } = useWithdrawPosts(circle.id, onChange);
   const isActive = circle.state === "active";
   const found = posts
     .filter((post) => hasWords(typed, post.title, post.key, post.excerpt))
@@ -39,12 +37,6 @@ export function OwnPosts({ circle, posts, newNotes, placed, onChange }: OwnPosts
   const changed = posts.filter(({ state }) => state === "changed").length;
   const select = (id: string, isOn: boolean) =>
     setSelected(new Set(isOn ? [...selected, id] : [...selected].filter((each) => each !== id)));
-  const withdraw = async (ids: string[]) => {
-    const given = { path: { id: circle.id }, body: { ids } };
-    await ask("POST /v1/circles/{id}/note-posts/withdraw", given);
-    onChange();
-    tell(words.withdrawn(ids.length));
-  };
   const isAll = chosen.length > 0 && chosen.length === found.length;
   return (
     <>
@@ -74,7 +66,7 @@ export function OwnPosts({ circle, posts, newNotes, placed, onChange }: OwnPosts
               >
                 {isAll ? words.tickNone : words.tickAll}
               </Button>
-              <Button disabled={chosen.length === 0} onClick={() => setAsking(true)}>
+              <Button disabled={chosen.length === 0} onClick={() => withdraw(chosen, true)}>
                 {words.withdrawTicked(chosen.length)}
               </Button>
             </>
@@ -109,15 +101,7 @@ export function OwnPosts({ circle, posts, newNotes, placed, onChange }: OwnPosts
       {found.length > limit && (
         <Button onClick={() => setLimit(4 * limit)}>{texts.circles.more}</Button>
       )}
-      {isAsking && (
-        <Question
-          title={words.withdrawQuestion(chosen.length)}
-          means={[words.withdrawMeans]}
-          action={words.withdraw(chosen.length)}
-          onYes={() => withdraw(chosen)}
-          onClose={() => setAsking(false)}
-        />
-      )}
+      {question}
     </>
   );
 }

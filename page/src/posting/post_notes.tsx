@@ -5,7 +5,7 @@ import type { Extent, PostRequest } from "../actions/asking.ts";
 import { ask } from "../api/client.ts";
 import type { CircleDocument, NotePreview, NotePreviewItem } from "../api/schema.ts";
 import { useAnswer, useLast } from "../api/use_answer.ts";
-import { Dialog } from "../shell/dialogs.tsx";
+import { Dialog, Question } from "../shell/dialogs.tsx";
 import { tell } from "../shell/notice.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
 import { addressTo, go } from "../shell/route.ts";
@@ -17,9 +17,12 @@ import {
   excerptOf,
   hasWords,
   idOf,
+  isReworded,
+  isTakenBack,
   isTicked,
   itemOf,
   MOST_EXCERPT_BYTES,
+  postedExtent,
   rowsWith,
   wholeOf,
   withInheritedTicks,
@@ -91,7 +94,9 @@ function Preview({ request, circle, onClose }: PreviewProps) {
   const isUpdate = notes.changed === true;
   const [headings, setHeadings] = useState(notes.headings === true);
   // In an update, each row has only as much text as was chosen for its post or its folder.
-  const [extent, setExtent] = useState(isUpdate ? "whole" : (request.extent ?? "title"));
+  const [chosenExtent, setExtent] = useState(isUpdate ? "whole" : request.extent);
+  const extent = chosenExtent ?? "title";
+  const [isAsking, setAsking] = useState(false);
   const hasExcerpts = extent !== "title";
   const [choices, setChoices] = useState<Choices>({ ticks: NO_TICKS, edits: new Map() });
   const [names, setNames] = useState<NameChoice>({ send: null, names: {} });
@@ -106,6 +111,7 @@ function Preview({ request, circle, onClose }: PreviewProps) {
     whole: !isUpdate && extent === "whole",
     ticked: rowsWith(ticks, true),
     unticked: rowsWith(ticks, false),
+    withdraw_unticked: !isUpdate,
     ...(hasExcerpts && { link_names: names }),
   };
   const { value, problem, refresh } = useAnswer("POST /v1/circles/{id}/note-posts/preview", {
@@ -118,6 +124,9 @@ function Preview({ request, circle, onClose }: PreviewProps) {
     () => setChoices((own) => withInheritedTicks(own, preview?.items ?? [])),
     [preview],
   );
+  if (chosenExtent === undefined && preview !== null) {
+    setExtent(postedExtent(preview.items));
+  }
   const isCurrent = value !== null && (!hasExcerpts || settled === choices.ticks);
 
   const ticked = preview?.items.filter((row) => isTicked(row, choices)) ?? [];
@@ -126,13 +135,21 @@ function Preview({ request, circle, onClose }: PreviewProps) {
   const offered = isUpdate || folders.length > 0 ? (preview?.items ?? []) : [];
   const declined = offered.filter((row) => row.state === "new" && !isTicked(row, choices));
   const onlyDeclines = isUpdate && ticked.length === 0 && declined.length > 0;
-  const action =
-    isUpdate && ticked.every(({ state }) => state !== "new") ? words.update : words.post;
+  // In an update, an unticked row is only not updated.
+  const withdrawn = isUpdate
+    ? []
+    : (preview?.items.filter((row) => isTakenBack(row, choices)) ?? []);
+  const reworded = ticked.filter((row) =>
+    isReworded(row, hasExcerpts ? excerptOf(row, choices) : null, extent),
+  );
+  const losses = lossesOf(circle, reworded, withdrawn);
+  const action = onlyDeclines ? texts.tell.keepHere : actionOn(ticked, withdrawn, isUpdate);
   const post = async () => {
     const sent = {
       items: ticked.map((row) => itemOf(row, choices, extent)),
       with_excerpts: hasExcerpts,
       with_whole_notes: extent === "whole",
+      replace_texts: true,
       folders,
       declined: declined.map(({ key }) => key),
       unticked: rowsWith(choices.ticks, false),
@@ -142,8 +159,16 @@ function Preview({ request, circle, onClose }: PreviewProps) {
       path,
       body: sent,
     });
+    const said = [
+      onlyDeclines ? words.declined : words.sent(done.added, done.updated, circle.name),
+    ];
+    if (withdrawn.length > 0) {
+      const ids = withdrawn.flatMap((row) => row.posted_id ?? []);
+      await ask("POST /v1/circles/{id}/note-posts/withdraw", { path, body: { ids } });
+      said[done.added + done.updated > 0 ? 1 : 0] = words.withdrawn(ids.length);
+    }
     onClose();
-    tell(onlyDeclines ? words.declined : words.sent(done.added, done.updated, circle.name), {
+    tell(said.join(" "), {
       name: texts.circles.whatLeft,
       run: () => go("circles", circle.id, "told"),
     });
@@ -183,12 +208,26 @@ function Preview({ request, circle, onClose }: PreviewProps) {
         <Button onClick={onClose}>{texts.common.cancel}</Button>
         <Button
           kind="others"
-          disabled={!isCurrent || (ticked.length === 0 && !onlyDeclines) || Boolean(obstacle)}
-          onClick={post}
+          disabled={
+            !isCurrent ||
+            (ticked.length + withdrawn.length === 0 && !onlyDeclines) ||
+            Boolean(obstacle)
+          }
+          onClick={losses.length > 0 ? () => setAsking(true) : post}
         >
-          {onlyDeclines ? texts.tell.keepHere : action(ticked.length)}
+          {action}
         </Button>
       </div>
+      {isAsking && (
+        <Question
+          title={words.changePosts}
+          means={losses}
+          action={action}
+          kind="others"
+          onYes={post}
+          onClose={() => setAsking(false)}
+        />
+      )}
       <ErrorLine problem={problem} onRetry={refresh} />
       {preview?.items.length === 0 && (
         <p>{isUpdate ? words.noChanges : headings ? words.noHeadings : words.noNotes}</p>
@@ -205,6 +244,33 @@ function Preview({ request, circle, onClose }: PreviewProps) {
       )}
     </div>
   );
+}
+
+function actionOn(ticked: NotePreviewItem[], withdrawn: NotePreviewItem[], isUpdate: boolean) {
+  if (withdrawn.length > 0) {
+    return ticked.length > 0
+      ? words.postAndWithdraw(ticked.length, withdrawn.length)
+      : words.withdraw(withdrawn.length);
+  }
+  const addsNothing = isUpdate && ticked.every(({ state }) => state !== "new");
+  return (addsNothing ? words.update : words.post)(ticked.length);
+}
+
+/** Returns what the person must confirm: the votes and replies that would be lost. */
+function lossesOf(
+  circle: CircleDocument,
+  reworded: NotePreviewItem[],
+  withdrawn: NotePreviewItem[],
+) {
+  const votes = reworded.reduce((sum, row) => sum + row.votes, 0);
+  const replies = withdrawn.reduce((sum, row) => sum + row.replies, 0);
+  const needsConsent = withdrawn.length > 1 || withdrawn.some((row) => row.votes + row.replies > 0);
+  return [
+    votes > 0 && words.votesLost(votes),
+    circle.has_guests && reworded.length > 0 && words.guestVotesLost,
+    needsConsent && `${words.withdrawQuestion(withdrawn.length)} ${words.withdrawMeans}`,
+    replies > 0 && words.repliesLost(replies),
+  ].flatMap((each) => each || []);
 }
 
 /** Returns why the ticked rows cannot be posted, or nothing. */
@@ -284,6 +350,7 @@ function Rows({ rows, choices, extent, isUpdate, onChange }: RowsProps) {
                 key={idOf(row)}
                 row={row}
                 isTicked={isTicked(row, choices)}
+                isWithdrawn={!isUpdate && isTakenBack(row, choices)}
                 excerpt={shownExcerpt(row)}
                 extent={extent}
                 isUpdate={isUpdate}

@@ -2,8 +2,8 @@
 
 import { ask } from "../api/client.ts";
 import type { NotePostDocument } from "../api/schema.ts";
+import { PostText } from "../previews/post_text.tsx";
 import { PRIVATE } from "../shell/field.tsx";
-import { PostText } from "./post_text.tsx";
 import "./styles.ts";
 import { words } from "./texts.ts";
 

@@ -2,16 +2,15 @@
 
 import { useRef, useState } from "preact/hooks";
 import { askToPost, type PostRequest } from "../actions/asking.ts";
-import { ask } from "../api/client.ts";
 import type { DaemonEvent } from "../api/event_stream.ts";
 import type { CircleDocument, NotePostDocument } from "../api/schema.ts";
 import { changesNodes, useAnswer } from "../api/use_answer.ts";
 import { Dialog } from "../shell/dialogs.tsx";
-import { tell } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { texts } from "../texts/texts.ts";
 import { Changes, PostedText, Relatives } from "./post_parts.tsx";
 import { words } from "./texts.ts";
+import { useWithdrawPosts } from "./withdrawal.tsx";
 
 interface OfNote {
   /** The key of the note. */
@@ -62,12 +61,7 @@ export function PostedNote({ of, circle, posts, onClose }: PostedNoteProps) {
     onClose();
     askToPost({ ...request, circle: circle.id });
   };
-  const withdraw = async () => {
-    const given = { path: { id: circle.id }, body: { ids: posts.map(({ id }) => id) } };
-    await ask("POST /v1/circles/{id}/note-posts/withdraw", given);
-    onClose();
-    tell(words.withdrawn(posts.length));
-  };
+  const { question, withdraw } = useWithdrawPosts(circle.id, onClose);
   return (
     <Dialog title={words.postedTo(circle.name)} onClose={onClose}>
       <p class="faint">{words.membersHave}</p>
@@ -86,7 +80,7 @@ export function PostedNote({ of, circle, posts, onClose }: PostedNoteProps) {
       </ul>
       <div class="dialog-ways">
         <Button onClick={onClose}>{texts.common.close}</Button>
-        <Button onClick={withdraw}>
+        <Button onClick={() => withdraw(posts.map(({ id }) => id))}>
           {posts.length === 1 ? texts.circles.takeBack : words.withdraw(posts.length)}
         </Button>
         <Button onClick={() => preview({ notes: { keys: [of], headings }, extent })}>
@@ -98,6 +92,7 @@ export function PostedNote({ of, circle, posts, onClose }: PostedNoteProps) {
           </Button>
         )}
       </div>
+      {question}
     </Dialog>
   );
 }

@@ -4,16 +4,17 @@ import { useId, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks"
 import type { Extent } from "../actions/asking.ts";
 import { shownText } from "../api/published_text.ts";
 import type { NotePreviewItem } from "../api/schema.ts";
+import { PostText } from "../previews/post_text.tsx";
 import { PRIVATE } from "../shell/field.tsx";
 import { Button } from "../shell/pieces.tsx";
-import { bytesOf, canPost, MOST_EXCERPT_BYTES, wholeOf } from "./choices.ts";
+import { bytesOf, canPost, isReworded, MOST_EXCERPT_BYTES, wholeOf } from "./choices.ts";
 import { Changes, Relatives } from "./post_parts.tsx";
-import { PostText } from "./post_text.tsx";
 import { words } from "./texts.ts";
 
 interface PreviewRowProps {
   row: NotePreviewItem;
   isTicked: boolean;
+  isWithdrawn: boolean;
   /** Null if the title is sent alone. */
   excerpt: string | null;
   extent: Extent;
@@ -26,14 +27,24 @@ interface PreviewRowProps {
 export function PreviewRow(given: PreviewRowProps) {
   return useMemo(
     () => <Row {...given} />,
-    [given.row, given.isTicked, given.excerpt, given.extent],
+    [given.row, given.isTicked, given.isWithdrawn, given.excerpt, given.extent],
   );
 }
 
-function Row({ row, isTicked, excerpt, extent, isUpdate, onTick, onEdit }: PreviewRowProps) {
+function Row({
+  row,
+  isTicked,
+  isWithdrawn,
+  excerpt,
+  extent,
+  isUpdate,
+  onTick,
+  onEdit,
+}: PreviewRowProps) {
   const about = useId();
   const isRetitled = row.changes.includes("title");
-  const losesExcerpt = isTicked && isRetitled && excerpt === null && row.posted_excerpt !== null;
+  const losesExcerpt = isTicked && excerpt === null && row.posted_excerpt !== null;
+  const losesVotes = isTicked && row.votes > 0 && isReworded(row, excerpt, extent);
   const hasText = isTicked && excerpt !== null;
   const whole = hasText ? wholeOf(row, extent) : null;
   return (
@@ -55,6 +66,9 @@ function Row({ row, isTicked, excerpt, extent, isUpdate, onTick, onEdit }: Previ
         <Changes changes={row.changes} />
         {isRetitled && <span>{words.replaces(row.posted_title ?? "")}</span>}
         {losesExcerpt && <span class="posting-changed">{words.losesExcerpt}</span>}
+        {losesVotes && <span class="posting-changed">{words.losesVotes(row.votes)}</span>}
+        {isWithdrawn && <span class="posting-changed">{words.isWithdrawn}</span>}
+        {!isTicked && !isWithdrawn && row.state !== "new" && <span>{words.staysAsPosted}</span>}
         {isUpdate && whole !== null && <span>{words.extents.whole.name}</span>}
         {hasText && extent === "whole" && row.whole_too_long && (
           <span class="posting-changed">{words.wholeTooLong}</span>

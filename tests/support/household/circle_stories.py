@@ -2,7 +2,8 @@
 
     python -m tests.support.household.circle_stories SEED [STEPS]
 
-Members post, decline, reply, correct, withdraw and leave, with computers off or killed.
+Members post, decline, reply, vote, correct, withdraw and leave, with computers off or
+killed. A vote counts only while its post has the text that the voter had.
 Each text has a marker word. At the end, each store has just the markers that it should.
 """
 
@@ -44,6 +45,8 @@ class Post:
     marker: str
     replies: dict = field(default_factory=dict)
     """The author and the marker of each, by its key."""
+    votes: dict = field(default_factory=dict)
+    """The marker of the text that each voter saw."""
 
 
 class Term:
@@ -135,6 +138,19 @@ class Term:
         if post in self.posts:
             self.posts[post].replies[answer.document["key"]] = one.person, text
 
+    def vote(self, one):
+        """The text may be outdated already, without this computer knowing."""
+        keys = {each["id"]: each["key"] for each in _list(one, "posts")}
+        for asked in _ask(one, "GET", "round")["items"]:
+            post, markers = (
+                self.posts.get(keys.get(asked["id"])),
+                MARKER.findall(asked["body"]),
+            )
+            if post and markers:
+                vote = {"contribution": asked["id"], "vote": "affirm"}
+                one.ask("POST", f"{CIRCLE}/votes", vote)
+                post.votes[one.person] = markers[0]
+
     def withdraw_reply(self, one):
         for each in self.some(e for e in _list(one, "replies") if e["mine"]):
             one.ask("DELETE", f"{CIRCLE}/replies/{each['key']}")
@@ -157,6 +173,7 @@ class Term:
             self.members.remove(one)
             self.posts = {k: e for k, e in self.posts.items() if e.author != one.person}
             for post in self.posts.values():
+                post.votes.pop(one.person, None)
                 post.replies = {
                     k: e for k, e in post.replies.items() if e[0] != one.person
                 }
@@ -175,6 +192,12 @@ class Term:
         wait_until(
             lambda: time.sleep(2) or _unseen(computers[0]) == _unseen(self.second)
         )
+        votes = {
+            key: [*post.votes.values()].count(post.marker)
+            for key, post in self.posts.items()
+        }
+        wait_until(lambda: time.sleep(2) or all(_votes(e) == votes for e in computers))
+        assert len({_ask(each, "GET", "report")["hash"] for each in computers}) == 1
         return {marker for each in wanted.values() for marker in each}
 
     def check_stores(self):
@@ -192,6 +215,7 @@ WEIGHTS = {
     Term.correct: 4,
     Term.withdraw: 2,
     Term.reply: 9,
+    Term.vote: 6,
     Term.edit_reply: 3,
     Term.withdraw_reply: 2,
     Term.read: 3,
@@ -215,6 +239,12 @@ def _shown(one):
         + sorted(each["text"] for each in replies if each["post"] == post["key"])
         for post in _list(one, "posts")
     }
+
+
+def _votes(one):
+    rows = _ask(one, "GET", "report")["texts"]
+    counts = {each["id"]: each["members"]["affirm"] for each in rows}
+    return {post["key"]: counts.get(post["id"]) for post in _list(one, "posts")}
 
 
 def _unseen(one):

@@ -5,6 +5,7 @@ members are shown beside it, as affirm and dissent.
 """
 
 import re
+import sys
 from http import HTTPStatus
 from typing import Any, Final
 from urllib.parse import quote
@@ -20,6 +21,7 @@ from daemon.cli.circles import (
     circle_path,
     paragraph,
     print_question,
+    with_replies,
 )
 from daemon.cli.commands.circles.opinions import ask_about_label, vote_on_text
 from daemon.cli.commands.completion import NODE_KEY, UNAMBIGUOUS_KEY, WHOLE_KEY
@@ -114,14 +116,23 @@ def _print_preview(circle: Document, preview: Document, *, with_bytes: bool) -> 
 @click.command(short_help="Withdraw a post from a circle.")
 @click.argument("key", type=WHOLE_KEY)
 @CIRCLE_OPTION
+@click.option("--yes", is_flag=True, help="Do not ask for confirmation.")
 @pass_session
-def withdraw(session: Session, *, key: str, circle: str | None) -> None:
+def withdraw(session: Session, *, key: str, circle: str | None, yes: bool) -> None:
     """Withdraw the text of the note KEY from a circle.
 
-    This also works after the note has been deleted.
+    This also works after the note has been deleted. On a terminal, it asks first if
+    other members' replies would go with the post.
     """
     client = session.client()
     chosen = chosen_circle(client, circle)
+    if not yes and sys.stdin.isatty():
+        trial = {"keys": [key], "dry_run": True}
+        found = client.call("POST", circle_path(chosen, "note-posts/withdraw"), trial)
+        question = f"Withdraw {safe_line(key)}{with_replies(found['replies'])}?"
+        if found["replies"] and not confirm(question):
+            click.echo("Nothing was withdrawn.", err=True)
+            click.get_current_context().exit(Exit.FAILED)
     path = circle_path(chosen, f"contributions/{quote(key, safe='')}")
     answer = client.call("DELETE", path)
     if session.as_json:

@@ -16,6 +16,7 @@ from daemon.cli.circles import (
     chosen_circle,
     circle_path,
     paragraph,
+    with_replies,
 )
 from daemon.cli.commands.completion import UNAMBIGUOUS_KEY, WHOLE_KEY
 from daemon.cli.exits import Exit
@@ -36,6 +37,7 @@ _REASONS: Final = {
     "names_note": "names a note that is not posted",
     "declined": "you unticked or withdrew it before; --tick posts it",
 }
+_LOSES_WHOLE: Final = "its whole note is removed; --whole keeps it"
 _COLUMNS: Final = (
     Column("id", spare=True),
     Column("state"),
@@ -82,7 +84,12 @@ def _choosing_notes[Command: Callable[..., None]](command: Command) -> Command:
     "--new", is_flag=True, help="Like --changed, with the new notes of posted folders."
 )
 @click.option("--tick", multiple=True, metavar="TITLE", help="Post this title, too.")
-@click.option("--untick", multiple=True, metavar="TITLE", help="Leave this title out.")
+@click.option(
+    "--untick",
+    multiple=True,
+    metavar="TITLE",
+    help="Leave this title out. Without --changed, withdraw its post.",
+)
 @click.option(
     "--link-names",
     is_flag=True,
@@ -138,29 +145,26 @@ def post_notes(
         "changed": changed,
         "whole": whole,
         "with_new": new,
+        "withdraw_unticked": not changed,
     }
     _refuse_shared(client, folders)
     preview = _ticked(ask, notes | options, tick, untick)
     choice["names"] = _listed_names(preview, hide_name)
-    rows = [each for each in preview["items"] if each["ticked"]]
-    for row in () if whole or changed else rows:
-        row["whole"] = None
-    if excerpt is not None:
-        if len(rows) != 1:
-            raise InvalidError("excerpt", f"it is for one post, not for {len(rows)}")
-        rows[0]["excerpt"] = excerpt
+    rows = _sent_rows(preview, excerpt, with_whole=whole or changed)
     with_excerpts = excerpts or whole or changed or excerpt is not None
+    unticked = [e for e in preview["items"] if e["title"] in untick]
+    withdrawn = [each for each in unticked if each["posted_id"] and not changed]
     if not (session.as_json and (yes or dry_run)):
-        _print_preview(preview, with_excerpts=with_excerpts, err=not dry_run)
+        _print_preview(preview, withdrawn, with_excerpts=with_excerpts, err=not dry_run)
+        _warn_of_guests(chosen, rows, with_excerpts=with_excerpts)
     if dry_run:
         if session.as_json:
             print_json(preview)
         return
     answer = {"added": 0, "updated": 0, "unchanged": 0, "notice": preview["notice"]}
-    if rows:
+    if rows or withdrawn:
         _check_quota(rows, preview["room"])
-        question = f"Send {many(len(rows), 'post')} to {safe_line(chosen['name'])}?"
-        _confirm(question, "Nothing was posted. Nothing left this device.", yes=yes)
+        _confirm_posting(chosen, len(rows), len(withdrawn), yes=yes)
     if rows or untick:
         left = [each for each in preview["items"] if not each["ticked"]]
         sent = {
@@ -169,17 +173,50 @@ def post_notes(
             "with_whole_notes": whole or changed,
             "folders": () if headings or changed else folders,
             "declined": [e["key"] for e in left if new and e["state"] == "new"],
-            "unticked": [_named(each) for each in left if each["title"] in untick],
+            "unticked": [*map(_named, unticked)],
+            "replace_texts": True,
             "link_names": choice if link_names and with_excerpts else None,
         }
         answer = client.call("POST", path, sent)
+    if withdrawn:
+        ids = [each["posted_id"] for each in withdrawn]
+        client.call("POST", f"{path}/withdraw", {"ids": ids})
     if session.as_json:
         print_json(answer)
     else:
         click.echo(
             f"Added {many(answer['added'], 'post')} and updated {answer['updated']};"
             f" {answer['unchanged']} already there."
+            + (f" Withdrew {len(withdrawn)}." if withdrawn else "")
         )
+
+
+def _sent_rows(
+    preview: Document, excerpt: str | None, *, with_whole: bool
+) -> list[Document]:
+    """Return the ticked rows, and change their texts in the preview to those sent."""
+    rows = [each for each in preview["items"] if each["ticked"]]
+    for row in () if with_whole else rows:
+        row["whole"], row["whole_changed"] = None, row["posted_whole"]
+    if excerpt is not None:
+        if len(rows) != 1:
+            raise InvalidError("excerpt", f"it is for one post, not for {len(rows)}")
+        rows[0]["excerpt"] = excerpt
+    return rows
+
+
+def _warn_of_guests(
+    circle: Document, rows: Sequence[Document], *, with_excerpts: bool
+) -> None:
+    reworded = (_is_reworded(each, with_excerpt=with_excerpts) for each in rows)
+    if circle["has_guests"] and any(reworded):
+        hint("A post whose words change also loses its guests' votes.")
+
+
+def _confirm_posting(circle: Document, sent: int, withdrawn: int, *, yes: bool) -> None:
+    question = f"Send {many(sent, 'post')} to {safe_line(circle['name'])}"
+    question += f", and withdraw {withdrawn}?" if withdrawn else "?"
+    _confirm(question, "Nothing was posted. Nothing left this device.", yes=yes)
 
 
 def _refuse_shared(client: Client, folders: Sequence[str]) -> None:
@@ -260,9 +297,15 @@ def _check_quota(rows: Sequence[Document], room: int) -> None:
         raise ConflictError(message)
 
 
-def _print_preview(preview: Document, *, with_excerpts: bool, err: bool) -> None:
+def _print_preview(
+    preview: Document, withdrawn: Sequence[Document], *, with_excerpts: bool, err: bool
+) -> None:
     for row in preview["items"]:
         click.echo("\n".join(_row_lines(row, with_excerpt=with_excerpts)), err=err)
+        if row in withdrawn:
+            click.echo(f"    is withdrawn{with_replies(row['replies'])}", err=err)
+        elif row["posted_id"] and not row["ticked"]:
+            click.echo("    members keep what you posted before", err=err)
     if with_excerpts and preview["link_names"]:
         _print_names(preview, err=err)
     if any(each["ticked"] for each in preview["items"]):
@@ -279,8 +322,12 @@ def _row_lines(row: Document, *, with_excerpt: bool) -> list[str]:
     details = []
     if row["ticked"] and "title" in row["changes"]:
         details.append(f"replaces: {safe_line(row['posted_title'])}")
-        if row["posted_excerpt"] is not None and not has_excerpt:
-            details.append("its excerpt is removed; --excerpts keeps one")
+    if row["ticked"] and row["posted_excerpt"] is not None and not has_excerpt:
+        details.append("its excerpt is removed; --excerpts keeps one")
+        if row["posted_whole"]:
+            details.append(_LOSES_WHOLE)
+    if row["ticked"] and row["votes"] and _is_reworded(row, with_excerpt=with_excerpt):
+        details.append(f"loses {many(row['votes'], 'vote')}; voters are asked again")
     if row["ticked"] and has_excerpt:
         details += [f"| {each}" for each in safe_block(row["excerpt"]).splitlines()]
         if row["excerpt"] != row["default_excerpt"]:
@@ -295,13 +342,23 @@ def _row_lines(row: Document, *, with_excerpt: bool) -> list[str]:
     return [head, *(textwrap.indent(each, "    ") for each in details)]
 
 
+def _is_reworded(row: Document, *, with_excerpt: bool) -> bool:
+    """Whether sending a row changes the words of a post, which ends its votes."""
+    excerpt = row["excerpt"] if with_excerpt else None
+    return row["posted_id"] is not None and (
+        row["title"] != row["posted_title"]
+        or (excerpt or "") != (row["posted_excerpt"] or "")
+        or row["whole_changed"]
+    )
+
+
 def _whole_lines(row: Document) -> list[str]:
     if row["whole"] is not None:
         lines = safe_block(row["whole"]).splitlines()
         return ["whole note:", *(f"| {each}" for each in lines)]
     if row["whole_too_long"]:
         return ["longer than 16 kB: members get only the excerpt"]
-    return ["its whole note is removed; --whole keeps it"] * bool(row["posted_whole"])
+    return [_LOSES_WHOLE] * bool(row["posted_whole"])
 
 
 def _extent(post: Document) -> str:
@@ -414,7 +471,8 @@ def withdraw_notes(
             click.echo(safe_line(title), err=not dry_run)
     count = many(len(found["ids"]), "post")
     if not dry_run:
-        _confirm(f"Withdraw {count}?", "Nothing was withdrawn.", yes=yes)
+        question = f"Withdraw {count}{with_replies(found['replies'])}?"
+        _confirm(question, "Nothing was withdrawn.", yes=yes)
         found = withdraw({"ids": found["ids"]})
     if session.as_json:
         print_json(found)

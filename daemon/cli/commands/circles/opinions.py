@@ -20,7 +20,7 @@ from daemon.cli.numbers import WholeNumber
 from daemon.cli.output import Column, hint, print_json, print_table
 from daemon.cli.session import Session, pass_session
 from daemon.cli.shapes import items
-from daemon.cli.text import many, safe_line
+from daemon.cli.text import many, safe_block, safe_line
 from daemon.client import Client, Document, ProblemError
 from daemon.core.record_lines import record_lines
 
@@ -161,7 +161,7 @@ def quick_round(session: Session, *, which: str | None, limit: int) -> None:
     done = 0
     for each in items(answer):
         text = each["text"] + (" (proposed by a guest)" if each.get("by_guest") else "")
-        if not _ask(client, chosen, each["id"], text, "stop"):
+        if not _ask(client, chosen, each["id"], text, each["body"], way_out="stop"):
             break
         done += 1
     click.echo(f"\n{many(done, 'vote')} cast, {answer['left'] - done} left.")
@@ -217,7 +217,9 @@ def ask_about_label(client: Client, circle: Document, published: Document) -> No
             "\nOthers have published something similar. Do you agree with this?",
             err=True,
         )
-        _ask(client, circle, node["label_id"], node["label"], "skip")
+        post = client.get(circle_path(circle, f"posts/{node['label_id']}"))
+        body = post["text"] or post["excerpt"]
+        _ask(client, circle, post["id"], post["title"], body, way_out="skip")
 
 
 def vote_on_text(
@@ -235,9 +237,13 @@ def vote_on_text(
         hint(paragraph(answer["notice"]))
 
 
-def _ask(client: Client, circle: Document, id_: str, text: str, way_out: str) -> bool:
-    """Ask for a vote on a text, and cast it; return whether the person gave one."""
-    click.secho(f"\n{paragraph(text)}", bold=True, err=True)
+def _ask(
+    client: Client, circle: Document, id_: str, title: str, body: str, *, way_out: str
+) -> bool:
+    """Ask for a vote on a post, and cast it; return whether the person gave one."""
+    click.secho(f"\n{paragraph(title)}", bold=True, err=True)
+    for line in safe_block(body).splitlines():
+        click.echo(f"| {line}", err=True)
     letter = choose(f"[a]gree, [d]isagree, [p]ass, or Enter to {way_out}", _ANSWERS)
     if letter is not None:
         content = {"contribution": id_, "vote": _ANSWERS[letter]}

@@ -6,6 +6,7 @@ import click
 
 from daemon.cli.asking import confirm
 from daemon.cli.attention_report import print_of_other_spaces
+from daemon.cli.circles import with_replies
 from daemon.cli.commands.completion import UNAMBIGUOUS_KEY
 from daemon.cli.exits import Exit
 from daemon.cli.output import hint, print_json
@@ -85,7 +86,8 @@ def _print_posts(circles: list[Document], *, withdraw: bool) -> None:
             safe_line(", ".join(each["titles"])),
         )
         state = "Withdrawn with it from" if withdraw else "Stays posted in"
-        click.echo(f"{state} {name}: {titles}", err=True)
+        replies = with_replies(each["replies"] if withdraw else 0)
+        click.echo(f"{state} {name}: {titles}{replies}", err=True)
     if circles and not withdraw:
         hint("To withdraw: fractality circle withdraw-notes")
 

@@ -6,7 +6,7 @@ import { shownText } from "../../api/published_text.ts";
 import type { CircleDocument, WholePostDocument } from "../../api/schema.ts";
 import { useReading } from "../../api/use_answer.ts";
 import { changesCircles } from "../../opinions/changes.ts";
-import { PostMarkdown } from "../../posting/post_text.tsx";
+import { PostMarkdown } from "../../previews/post_text.tsx";
 import { ErrorLine, Headline } from "../../shell/pieces.tsx";
 import { addressTo, type ScreenProps } from "../../shell/route.ts";
 import { PostReplies } from "../replies/post_replies.tsx";

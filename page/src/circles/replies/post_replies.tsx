@@ -12,6 +12,7 @@ import { texts } from "../../texts/texts.ts";
 import { useLimit } from "../topics/topic_list.tsx";
 import { markRepliesAsSeen, Replies } from "./replies.tsx";
 import { ReplyForm } from "./reply_form.tsx";
+import { selectedText } from "./selected_text.ts";
 
 const FIRST_SHOWN = 50;
 const words = texts.replies;
@@ -89,7 +90,7 @@ function useLastSelection() {
   useEffect(() => {
     const note = () => {
       if (!document.activeElement?.matches("input, textarea")) {
-        last.current = getSelection()?.toString().trim() || last.current;
+        last.current = selectedText().trim() || last.current;
       }
     };
     document.addEventListener("selectionchange", note);

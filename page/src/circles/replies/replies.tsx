@@ -6,7 +6,7 @@ import { shownText } from "../../api/published_text.ts";
 import type { CircleDocument, ReplyDocument } from "../../api/schema.ts";
 import { moderation } from "../../opinions/moderation_texts.ts";
 import { canModerate } from "../../opinions/question.tsx";
-import { PostMarkdown } from "../../posting/post_text.tsx";
+import { PostMarkdown } from "../../previews/post_text.tsx";
 import { Question } from "../../shell/dialogs.tsx";
 import { useDraft } from "../../shell/drafts.ts";
 import { Button } from "../../shell/pieces.tsx";

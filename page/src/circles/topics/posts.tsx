@@ -4,7 +4,7 @@ import { useEffect, useState } from "preact/hooks";
 import { ask } from "../../api/client.ts";
 import { shownText } from "../../api/published_text.ts";
 import type { CirclePost } from "../../api/schema.ts";
-import { PostText } from "../../posting/post_text.tsx";
+import { PostText } from "../../previews/post_text.tsx";
 import { addressTo } from "../../shell/route.ts";
 import { addStyles } from "../../shell/styles.ts";
 import { ago, texts } from "../../texts/texts.ts";

@@ -38,6 +38,28 @@ def test_a_vote_on_a_label_counts_for_its_node(stance, count):
     assert tally(votes_by_node([vote], PLACE, NODE)[b"node"]) == count
 
 
+def test_a_vote_on_a_label_ends_with_that_text():
+    """The node's other posts do not carry it on, and no earlier vote returns."""
+    names, choice = written(Stance.AFFIRM, NODE)
+    votes = [
+        cast_vote(CIRCLE, author("ada"), key, sequence, choice, names=names)
+        for sequence, key in enumerate((NODE[1], TEXT))
+    ]
+
+    for order in (votes, votes[::-1]):
+        assert votes_by_node(order, PLACE, NODE[1:]) == {b"node": {}}
+
+
+def test_posts_of_one_title_with_excerpts_are_each_asked():
+    """A vote on one says nothing of the other, nor of the title alone."""
+    texts = {each: ToldText(each, b"", "Our house") for each in NODE[:4]}
+    stances = stances_of([voted("ada", TEXT, Stance.AFFIRM)], texts)
+
+    asked = round_of(author("ada"), texts, stances, {}, NODE[:2])
+
+    assert sorted(asked) == sorted([NODE[1], min(NODE[2:4])])
+
+
 @pytest.mark.parametrize("choice", Choice)
 def test_a_vote_without_a_mark_says_nothing_of_a_text(choice):
     """Nobody knows which label its author saw."""

@@ -34,7 +34,7 @@ def test_each_count_has_a_description() -> None:
 
 
 async def test_a_label_has_the_votes_of_the_report(dsn: str) -> None:
-    """A node keeps its votes when its label is replaced; the new label has none."""
+    """When its author replaces the label, neither it nor its node keeps the votes."""
 
     async def votes() -> tuple[str, list[int]]:
         await there.circles.compute(there.id)
@@ -60,7 +60,7 @@ async def test_a_label_has_the_votes_of_the_report(dsn: str) -> None:
 
         other = thought(writers[ids.index(label)], 1, 2, "the opposite")
         await there.circles.keep(there.id, ItemKind.CONTRIBUTION, [other])
-        assert (await votes())[1] == [2, 1, 0, 0]
+        assert (await votes())[1] == [0, 0, 0, 0]
 
 
 async def test_a_model_can_be_named(dsn: str) -> None:

@@ -66,7 +66,12 @@ function nodeOf(part: Part, links: PostMarkdownProps["links"]): Node | string {
         formulas.value = loaded;
       }, tellNotLoaded);
     }
-    return formulaOf(shownText(part.formula), formulas.peek());
+    const source = shownText(part.formula);
+    const formula = formulaOf(source, formulas.peek());
+    if (formula instanceof Element) {
+      formula.setAttribute("data-source", source); // for quoting
+    }
+    return formula;
   }
   if (!("tag" in part)) {
     return "embed" in part
