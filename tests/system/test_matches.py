@@ -198,3 +198,19 @@ def test_matches_follow_edits_and_withdrawals(circle):
     circle.members[CY].api.request("DELETE", f"{circle.route}/contributions/Deadlock")
     wait_until(lambda: not matches(circle, "Deadlock"))
     assert circle.members[ME].api.get("/v1/search/posts", q="zzzacycle")["items"] == []
+
+
+def test_the_client_has_the_threshold_of_the_daemon(tmp_path):
+    """Also a distant note is found, unless the program asks for more."""
+    with circle_of(tmp_path, "ada") as alone:
+        graph = open_graph(home=alone.members[0].home)
+        graph.put("mill", "The old mill needs a new roof")
+        graph.put("barn", "The red barn needs paint and two doors")
+
+        def related(**options):
+            return [each.node.key for each in graph.resonant("mill", **options)]
+
+        api, path = alone.members[0].api, node_path("mill", "/resonant")
+        wait_until(lambda: api.request("GET", path).document.get("items"))
+        assert "barn" in related()
+        assert "barn" not in related(threshold=0.5)

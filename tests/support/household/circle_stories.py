@@ -116,6 +116,13 @@ class Term:
             )
             assert self.send(one, post.note) == key
 
+    def correct_after_votes(self, one):
+        """Chance alone seldom gives votes to a post just before its last update."""
+        self.post(one)
+        time.sleep(5)
+        self.vote(one)
+        self.correct(one)
+
     def withdraw(self, one):
         for key in self.own_post(one):
             _ask(
@@ -215,7 +222,8 @@ WEIGHTS = {
     Term.correct: 4,
     Term.withdraw: 2,
     Term.reply: 9,
-    Term.vote: 6,
+    Term.vote: 3,
+    Term.correct_after_votes: 3,
     Term.edit_reply: 3,
     Term.withdraw_reply: 2,
     Term.read: 3,
