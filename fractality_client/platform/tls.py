@@ -16,7 +16,10 @@ def client_context() -> ssl.SSLContext:
     is_named = any(os.path.exists(os.environ.get(each, "")) for each in variables)
     # On Linux, truststore would read that same file at each handshake, in the loop.
     if is_named or (sys.platform == "linux" and paths.cafile):
-        return ssl.create_default_context()
+        default = ssl.create_default_context()
+        # Browsers accept the roots of many companies that the strict check refuses.
+        default.verify_flags &= ~ssl.VERIFY_X509_STRICT
+        return default
     import truststore
 
     context = truststore.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
