@@ -51,6 +51,7 @@ _STOP_EVENT: Final = "Local\\fractality-stop-{}"
 _QUERY_AND_WAIT, _MAY_SET, _STILL_WAITING, _FOR_EVER = 0x00101000, 2, 258, -1
 _BELOW_NORMAL: Final = 0x4000
 _EXECUTABLE: Final = 2
+_IS_PROTOCOL: Final = 0x1000
 _MAX_SOCKETS: Final = 512
 """The limit of `select`: more sockets would crash the event loop."""
 for _function in (_kernel.OpenProcess, _kernel.CreateEventW, _kernel.OpenEventW):
@@ -263,7 +264,8 @@ def _program_for(kind: str) -> str:
     """Return the program that opens a URL scheme or file extension, if any."""
     path, size = ctypes.create_unicode_buffer(1024), ctypes.c_ulong(1024)
     query = ctypes.WinDLL("shlwapi").AssocQueryStringW
-    has_failed = query(0, _EXECUTABLE, kind, "open", path, byref(size))
+    flags = 0 if kind.startswith(".") else _IS_PROTOCOL
+    has_failed = query(flags, _EXECUTABLE, kind, "open", path, byref(size))
     return "" if has_failed else path.value
 
 
