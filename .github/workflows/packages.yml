@@ -57,8 +57,12 @@ jobs:
           & (Join-Path $folder Scripts/fractality.exe) --version
 
   release:
-    if: github.ref_type == 'tag'
-    needs: install-on-windows
+    # The packages must not name a phone app that was not published.
+    if: >-
+      !cancelled() && github.ref_type == 'tag'
+      && needs.install-on-windows.result == 'success'
+      && (!vars.PHONE_APP || needs.publish-phone-app.result == 'success')
+    needs: [install-on-windows, publish-phone-app]
     runs-on: ubuntu-latest
     timeout-minutes: 10
     permissions:
