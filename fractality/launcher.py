@@ -23,6 +23,11 @@ _ALONE: Final = (
     "Give Fractality an environment of its own: install it by 'uv tool install' or"
     " 'pipx install'."
 )
+_OLD_PROCESSOR: Final = (
+    "Error: Fractality cannot start. It needs a processor with x86-64-v2 (SSE4.2 and"
+    " POPCNT), and this one lacks that. In a virtual machine, choose the CPU type"
+    " 'host' instead of 'kvm64' or 'qemu64'. Your data is safe."
+)
 
 
 def main() -> None:
@@ -36,6 +41,10 @@ def main() -> None:
             f" may not work, and removing one damages the other. {_ALONE} Then install"
             " the other package again.\n"
         )
+    from fractality_client.platform.processor import is_too_old
+
+    if is_too_old():
+        sys.exit(_OLD_PROCESSOR)
     from daemon.cli import main as run
 
     run()
