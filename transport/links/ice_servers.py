@@ -15,7 +15,7 @@ import msgspec
 from crdt.confidential import Confidential
 from crdt.errors import InvalidError
 from fractality_client.messages import Message
-from transport.addresses import Address
+from transport.addresses import Address, parse_address
 
 CREDENTIAL_SECONDS: Final = 24 * 3600
 DEFAULT_PORT: Final = 3478
@@ -57,6 +57,17 @@ class TurnServer(Confidential, frozen=True, forbid_unknown_fields=True):
         return username, base64.b64encode(digest).decode()
 
 
+def parse_stun_server(text: str, field: str = "stun_server") -> StunServer:
+    """Return the server `HOST:PORT` or `stun:HOST[:PORT]`, or raise `InvalidError`."""
+    scheme, _, rest = text.partition(":")
+    if scheme == "stun" and not rest.isdecimal():  # a host may be named "stun"
+        text = rest.removeprefix("//")
+        if ":" not in text.rpartition("]")[2]:
+            text = f"{text}:{DEFAULT_PORT}"
+    address = parse_address(text, field)
+    return StunServer(address.host, address.port)
+
+
 def parse_turn_server(text: str) -> TurnServer:
     """Return the server in `turn://USER:PASSWORD@HOST:PORT`; `turns://` is for TLS.
 
@@ -76,7 +87,9 @@ def parse_turn_server(text: str) -> TurnServer:
                 unquote(parts.password),
             )
     detail = Message(
-        "internet.invalid_turn_server", "must be like turn://USER:PASSWORD@HOST:PORT"
+        "internet.invalid_turn_server",
+        "must be like turn://USER:PASSWORD@HOST:PORT, with %3A for a colon and %2F for"
+        " a slash in the user or the password",
     )
     raise InvalidError("turn_server", detail)
 

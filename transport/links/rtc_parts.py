@@ -9,6 +9,7 @@ import logging
 import random
 from collections.abc import Callable
 from contextlib import suppress
+from functools import cached_property
 from typing import Final, cast
 
 import aioice.ice
@@ -25,9 +26,12 @@ from OpenSSL import SSL
 
 from transport.link import UnconnectedError
 from transport.links.chunks import MAX_MESSAGE_BYTES, Channel
+from transport.waiting import first_answer
 
 GATHER_SECONDS: Final = 1
 GATHER_WITH_TURN_SECONDS: Final = 2
+SLOW_STUN_SECONDS: Final = 3
+"""The limit for the first STUN answer, DNS included, if the link depends on one."""
 SCTP_PORT: Final = 5000
 BINARY: Final = 53
 """The payload protocol identifier of binary messages (RFC 8831)."""
@@ -83,7 +87,17 @@ async def _outer_candidate(
     strangers no more bytes than it got.
     """
     padding = cast("aioice.ice.StunProtocol", _Padding(protocol))
-    return await _ask_stun_server(padding, stun_server)
+    is_answered = cast("Ice", protocol.receiver).is_stun_answered
+
+    async def give_up() -> None:
+        """Wait no longer for an interface without a route, if another one has one."""
+        await asyncio.sleep(GATHER_SECONDS)
+        await is_answered.wait()
+        raise TimeoutError
+
+    found = await first_answer((_ask_stun_server(padding, stun_server), give_up()))
+    is_answered.set()
+    return cast("tuple[aioice.Candidate, None]", found)  # `give_up` returns nothing
 
 
 class Ice(aioice.ice.Connection):
@@ -91,6 +105,12 @@ class Ice(aioice.ice.Connection):
 
     take_packet: Callable[[bytes], bool] | None = None
     """Handles a packet now and returns True, or leaves it to the task that reads."""
+    needs_stun = True
+    """Whether a slow STUN server is worth waiting for."""
+
+    @cached_property
+    def is_stun_answered(self) -> asyncio.Event:
+        return asyncio.Event()
 
     def data_received(self, data: bytes, component: int) -> None:
         """Pass a packet to `take_packet` if none is queued; else queue it. Drop empty
@@ -123,9 +143,13 @@ class Ice(aioice.ice.Connection):
         """Return the candidates found within `timeout`, or within our own limit."""
         if not addresses and self._transport_policy is TransportPolicy.ALL:
             addresses = ["127.0.0.1"]
-        has_turn = self.turn_server is not None
-        seconds = timeout or (GATHER_WITH_TURN_SECONDS if has_turn else GATHER_SECONDS)
-        return await super().get_component_candidates(component, addresses, seconds)
+        if self.turn_server is not None:
+            seconds = GATHER_WITH_TURN_SECONDS
+        else:
+            seconds = SLOW_STUN_SECONDS if self.needs_stun else GATHER_SECONDS
+        return await super().get_component_candidates(
+            component, addresses, timeout or seconds
+        )
 
     async def connect(self) -> None:
         """Connect to the peer; raises `ConnectionError` on failure or after closing."""

@@ -29,6 +29,7 @@ from crdt.errors import ForgedError, FractalityError, PeerError
 from crdt.ids import DeviceId
 from crdt.keys.identity import Identity
 from fractality_client import platform
+from fractality_client.platform.tls import client_context
 from transport.containment import ContainedTasks
 from transport.link import Link, UnconnectedError
 from transport.links.admission import OfferAdmission, our_offer_wins
@@ -124,13 +125,15 @@ class Switchboard:
         servers: IceServers | None = None,
         stun: Callable[[], StunServer | None] = lambda: None,
         turn: Callable[[], TurnServer | None] = lambda: None,
+        needs_stun: Callable[[], bool] = lambda: False,
         refused: Callable[[PeerError], None] = lambda error: None,
         answering: Callable[[DeviceId], None] = lambda peer: None,
         wall_ms: Callable[[], int] = lambda: time.time_ns() // 1_000_000,
     ) -> None:
         """`member` looks up devices in the roster.
 
-        `stun` and `turn` return the servers to use if `servers` name none. `refused`
+        `stun` and `turn` return the servers to use if `servers` name none.
+        `needs_stun` returns whether a slow STUN server is worth waiting for. `refused`
         receives the error of each offer or answer that was ignored. `answering` is
         called when this device begins to answer an offer of a peer. `wall_ms` returns
         the time of day, in ms since 1970, for the offers.
@@ -140,6 +143,7 @@ class Switchboard:
         self._servers = servers or IceServers()
         self._stun = stun
         self._turn = turn
+        self._needs_stun = needs_stun
         self.is_stun_silent = False
         """Whether the last STUN request got no answer."""
         self._refused = refused
@@ -411,12 +415,21 @@ class Switchboard:
         )
         while True:
             transport = transports.pop(0) if transports else None
+            context = None
+            if transport == "tls":
+                try:
+                    context = await asyncio.to_thread(client_context)
+                except OSError:  # no file descriptor is free
+                    raise UnconnectedError from None
+                self._check_open()
             connection = webrtc.connection(
                 webrtc.certificate,
                 servers,
                 self._tasks,
                 is_offerer=is_offerer,
                 turn_transport=transport,
+                turn_context=context,
+                needs_stun=self._needs_stun(),
             )
             self._connections.add(connection)
             try:

@@ -14,6 +14,7 @@ import time
 from collections.abc import Callable
 from contextlib import suppress
 from ipaddress import ip_address
+from ssl import SSLContext
 from typing import Any, Final, Protocol
 
 from aioice import TransportPolicy
@@ -87,11 +88,15 @@ class RtcConnection:
         *,
         is_offerer: bool,
         turn_transport: str | None = None,
+        turn_context: SSLContext | None = None,
+        needs_stun: bool = False,
         ice: Ice | None = None,
     ) -> None:
         ice = ice or Ice(
-            ice_controlling=is_offerer, **_server_arguments(servers, turn_transport)
+            ice_controlling=is_offerer,
+            **_server_arguments(servers, turn_transport, turn_context),
         )
+        ice.needs_stun = needs_stun
         self._tasks = tasks
         self._gatherer = Gatherer(ice)
         self._ice = RTCIceTransport(self._gatherer)
@@ -267,7 +272,9 @@ class RtcConnection:
 
 
 def _server_arguments(
-    servers: IceServers, turn_transport: str | None
+    servers: IceServers,
+    turn_transport: str | None,
+    turn_context: SSLContext | None = None,
 ) -> dict[str, Any]:
     """Return aioice's STUN and TURN arguments; no TURN if `turn_transport` is None."""
     arguments: dict[str, Any] = {}
@@ -280,7 +287,7 @@ def _server_arguments(
         username, password = turn.credentials(int(time.time()))
         arguments |= {
             "turn_server": (turn.host, turn.port),
-            "turn_ssl": turn_transport == "tls",
+            "turn_ssl": turn_context,
             "turn_transport": "udp" if turn_transport == "udp" else "tcp",
             "turn_username": username,
             "turn_password": password,

@@ -19,7 +19,7 @@ from daemon.core.home.public_url import parse_public_url
 from fractality_client import platform
 from fractality_client.messages import Message
 from transport.addresses import parse_address
-from transport.links.ice_servers import IceServers, parse_turn_server
+from transport.links.ice_servers import IceServers, parse_stun_server, parse_turn_server
 from transport.ntfy.servers import parse_servers
 
 _LOOKALIKES: Final = {
@@ -255,7 +255,7 @@ def _checked(name: str, value: object, *, is_text: bool) -> object:
     elif name == "turn_server":
         parse_turn_server(checked)
     elif name == "stun_server":
-        parse_address(checked, "it")
+        parse_stun_server(checked, "it")
     return str(parse_address(checked, "it")) if name == "outer_address" else checked
 
 

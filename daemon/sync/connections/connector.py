@@ -54,6 +54,7 @@ class Connector(RunningPart):
             servers=servers,
             stun=lambda: self.meetings.stun() or self.ntfy.stun(),
             turn=lambda: internet.settings.turn,
+            needs_stun=lambda: self.ntfy.expects_offers,
             refused=refused,
             answering=self._begin_answer,
         )

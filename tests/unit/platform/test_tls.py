@@ -1,5 +1,6 @@
 """Servers are verified by the system's root certificates, even if Python has none."""
 
+import asyncio
 import ssl
 import sys
 from collections.abc import Iterator
@@ -17,8 +18,11 @@ from consensus.embedding.model_download import download_model
 from consensus.embedding.published_models import PublishedFile, PublishedModel
 from daemon.access.phone_server.app_files import check_host
 from fractality_client.platform.tls import client_context
+from tests.support.links.known_devices import HIGHER, LOWER, ROSTER
 from tests.support.relay.nginx import write_certificate
 from transport.dialing.reasons import RelayFailure
+from transport.links.ice_servers import IceServers, parse_turn_server
+from transport.links.switchboard import DialError, Switchboard
 from transport.relay.failures import RelayError
 from transport.relay.websocket import WebSocket
 
@@ -74,6 +78,40 @@ async def test_all_clients_trust_the_system(port, tmp_path, monkeypatch) -> None
     hub = {"HF_ENDPOINT": f"https://127.0.0.1:{port}"}
     folder = download_model(model, hub, lambda _: None, tmp_path / "models")
     assert (folder / "config.json").read_bytes() == CONTENT
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="sets the roots of Linux")
+@pytest.mark.usefixtures("port")
+async def test_turns_trusts_the_system(tmp_path, monkeypatch) -> None:
+    """The TURN server gets a request, although Python has no root certificates."""
+    roots, requests = [str(tmp_path / "certificate.pem")], []
+    monkeypatch.setattr("truststore._openssl._CA_FILE_CANDIDATES", roots)
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    context.load_cert_chain(roots[0], tmp_path / "key.pem")
+
+    async def serve(reader, writer) -> None:
+        requests.append(await reader.read(2))
+        writer.close()
+
+    async with await asyncio.start_server(serve, "127.0.0.1", ssl=context) as server:
+        address = f"127.0.0.1:{server.sockets[0].getsockname()[1]}"
+        servers = IceServers(turn=parse_turn_server(f"turns://ada:secret@{address}"))
+        async with Switchboard(LOWER, ROSTER.get, servers=servers) as switchboard:
+            with pytest.raises(DialError):
+                await switchboard.dial(HIGHER.device, lambda _: asyncio.sleep(0))
+
+    assert requests == [b"\0\3"]  # Allocate
+
+
+@pytest.mark.usefixtures("port")
+def test_a_named_root_need_not_pass_the_strict_check(tmp_path, monkeypatch) -> None:
+    """Those of many companies' proxies do not. Everything else is still verified."""
+    monkeypatch.setenv("SSL_CERT_FILE", str(tmp_path / "certificate.pem"))
+
+    context = client_context()
+
+    assert ssl.VERIFY_X509_STRICT not in context.verify_flags
+    assert (context.verify_mode, context.check_hostname) == (ssl.CERT_REQUIRED, True)
 
 
 @pytest.mark.parametrize(
