@@ -77,7 +77,8 @@ class Lab:
     def machine(self, name: str, router: Router | None) -> Machine:
         """Return a new machine behind a router, or without a network."""
         machine = Machine(name, self._cleanup)
-        self._numbers[name] = 10 * (len(self._numbers) + 1)
+        laps, place = divmod(len(self._numbers), 24)
+        self._numbers[name] = 10 * (place + 1) + 5 * laps
         if router is not None:
             self.plug(machine, "eth0", router.name)
             self._join(machine, router)

@@ -55,9 +55,9 @@ class PublicServers:
         self._ntfy.kill()
         self._ntfy.wait()
 
-    def device(self, name: str, router: Router) -> Device:
+    def device(self, name: str, router: Router, **variables: str) -> Device:
         """Return a device without a home."""
-        return self.lab.device(name, router, **self._variables())
+        return self.lab.device(name, router, **self._variables(), **variables)
 
     def person(self, name: str, router: Router, *, is_on: bool = True) -> Device:
         """Return the running first device of a new person."""
@@ -68,9 +68,15 @@ class PublicServers:
 
     def published(self) -> list[dict]:
         """Return the log entries of the messages that ntfy has accepted."""
-        lines = (e for e in self.log.read_text().splitlines() if e.startswith("{"))
-        entries = map(json.loads, lines)
-        return [each for each in entries if each["message"] == "Received message"]
+        return [e for e in self._entries() if e["message"] == "Received message"]
+
+    def refusals(self) -> list[int]:
+        """Return the error codes of the requests that ntfy has refused."""
+        return [each["error_code"] for each in self._entries() if "http_status" in each]
+
+    def _entries(self) -> list[dict]:
+        lines = self.log.read_text().splitlines()
+        return [json.loads(e) for e in lines if e.startswith("{") and e.endswith("}")]
 
     def _variables(self) -> dict[str, str]:
         return {"SSL_CERT_FILE": str(self.certificate), "FRACTALITY_STUN_SERVER": STUN}

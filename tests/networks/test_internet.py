@@ -223,6 +223,7 @@ def test_a_removed_device_costs_nothing_and_a_late_one_returns(servers) -> None:
     third = servers.device("third", servers.lab.away)
     pair_over_internet(desk, third)
     wait_for_edit(desk, third)
+    wait_for_link(desk, third, "webrtc")  # so that no second offer is due
     third.stop()
     laptop.stop()
     desk.command("revoke", "laptop", "--yes")

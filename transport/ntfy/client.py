@@ -1,68 +1,37 @@
-"""Publishes to one ntfy server, and listens to all topics there on one WebSocket.
+"""Publishes to one ntfy server, and listens to all topics there on one connection.
 
-Rules of this file:
+Specification: docs/protocol/ntfy.md. Rules of this file:
 
-1. Without a subscription, or beyond the quota, the server is not contacted.
-2. A new WebSocket is open before the one that it replaces is closed.
+1. Without a subscription, or beyond the quota, the server gets no request.
+2. A new connection is open before the one that it replaces is closed, unless the server
+   allows no further one.
+3. A subscriber whose message was not sent is told when it can send again.
 """
 
 import asyncio
 import os
-from collections.abc import AsyncIterator, Awaitable, Callable, Collection, Sequence
-from contextlib import AsyncExitStack, asynccontextmanager, suppress
-from importlib import import_module
-from typing import TYPE_CHECKING, Final, Protocol
+import random
+from collections.abc import AsyncGenerator, Awaitable, Callable, Collection, Sequence
+from contextlib import aclosing, suppress
+from typing import Final, Protocol
 
 import msgspec
 
-from crdt.errors import FractalityError
-from fractality_client.messages import Message, MessageEnum
-from fractality_client.platform.tls import client_context
-from transport.ntfy.quota import DAILY_MESSAGES, NtfyQuota
+from transport.ntfy.quota import NtfyQuota
+from transport.ntfy.refusals import NtfyError, NtfyFailure, NtfyRefusal
+from transport.ntfy.requests import CLOSE_SECONDS, NtfyRequests
 from transport.ntfy.servers import NtfyServer
-from transport.relay.failures import RelayError
 from transport.relay.meeting_frames import CALL_BYTES
 from transport.waiting import wait_at_most
 
-if TYPE_CHECKING:
-    import ssl
-
-    from aiohttp.client import ClientSession, ClientWebSocketResponse
-
-REQUEST_SECONDS: Final = 8.0
-HEARTBEAT_SECONDS: Final = 30.0
-PAUSES: Final = (1.0, 60.0)
-"""The first and the longest pause before the server is tried again, in seconds."""
+MAX_DELAY_SECONDS: Final = 60.0
+"""A message that would wait longer for the burst is not sent."""
+CHECK_SECONDS: Final = 60.0
+"""How often a long wait looks at the wall clock, which also runs during sleep."""
 _GATHER_SECONDS: Final = 0.1
 """Spaces and circles that start together share one request."""
-_MAX_EVENT_BYTES: Final = 16 * 1024
-_HEADERS: Final = {"Cache": "no", "Firebase": "no"}
-"""Otherwise the server stores each message, and passes it on to Google."""
-_SLOW_IMPORTS: Final = (
-    "aiohttp.client",
-    "urllib.request",
-    "transport.relay.tunnel",
-    "transport.relay.websocket",
-)
-
-
-class NtfyFailure(MessageEnum):
-    """The reason why an ntfy server cannot be used."""
-
-    UNREACHABLE = Message("ntfy.unreachable", "the ntfy server does not answer")
-    FORBIDDEN = Message("ntfy.forbidden", "the ntfy server needs a valid access token")
-    TOO_MANY = Message(
-        "ntfy.rate_limited",
-        "the ntfy server takes no more messages from this network today (429)",
-    )
-    SPENT = Message(
-        "ntfy.budget_used", "this device has used up today's budget of ntfy messages"
-    )
-
-
-class _RequestError(FractalityError):
-    def __init__(self, status: int = 0) -> None:
-        self.status = status
+_STABLE_SECONDS: Final = 60.0
+"""A connection that has lasted so long resets the backoff."""
 
 
 class _Event(msgspec.Struct, frozen=True):
@@ -79,7 +48,9 @@ class NtfySubscriber(Protocol):
         """The name of the topic."""
 
     def opened(self, client: NtfyClient, /) -> None:
-        """Called when a server begins to deliver the topic, also after a break."""
+        """Called when a server begins to deliver the topic, also after a break, and
+        when it takes messages again after one of this subscriber was not sent.
+        """
 
     def receive(self, client: NtfyClient, text: str, /) -> None:
         """Handle a text that anybody may have published."""
@@ -88,6 +59,12 @@ class NtfySubscriber(Protocol):
 def new_id() -> bytes:
     """Return a random id for a message, a call or a joiner."""
     return os.urandom(CALL_BYTES)
+
+
+class _Connection(msgspec.Struct, frozen=True):
+    topics: frozenset[str]
+    reading: asyncio.Task[None]
+    opened_at: float
 
 
 class NtfyClient:
@@ -107,203 +84,214 @@ class NtfyClient:
         self.quota: Final = quota
         self.served = frozenset[NtfySubscriber]()
         """The subscribers whose topics the server delivers now."""
+        self._requests = NtfyRequests(server)
         self._subscribers = subscribers
         self._wall_ms = wall_ms
         self._save_quota = save_quota
-        self._failure: NtfyFailure | None = None
-        self._context: ssl.SSLContext | None = None
+        self._clock = asyncio.get_running_loop().time
+        self._connection: _Connection | None = None
+        self._has_websockets = True
+        self._refusal: NtfyRefusal | None = None
+        self._failures = 0
+        self._connect_at = 0.0
+        self._unsent: set[NtfySubscriber] = set()
+        self._announced_ms: dict[str, int] = {}
         self._is_due = asyncio.Event()
-        self._reading: asyncio.Task[None] | None = None
 
     @property
     def failure(self) -> NtfyFailure | None:
         """Why the server cannot be used now; None if nothing speaks against it."""
-        return self._beyond_quota() or self._failure
+        refused = None if self._refusal is None else self._refusal.failure
+        return self.quota.failure(self._wall_ms()) or refused
 
     def check_now(self) -> None:
-        """Subscribe to new topics, without waiting for a backoff."""
+        """Subscribe to new topics; at once, unless the server has refused a request."""
+        if self._refusal is None or not self._refusal.is_binding:
+            self._connect_at = 0.0
         self._is_due.set()
 
     def network_changed(self) -> None:
         """Connect anew, since the old connection may be dead."""
         self._disconnect()
+        self._has_websockets = True
+        if self._refusal is None or not self._refusal.retry_seconds:
+            self._connect_at = 0.0
         self._is_due.set()
 
     async def run(self) -> None:
         """Keep listening to the subscribed topics, until this is cancelled."""
-        clock, pause = asyncio.get_running_loop().time, PAUSES[0]
         async with asyncio.TaskGroup() as tasks:
             while True:
                 await asyncio.sleep(_GATHER_SECONDS)
                 self._is_due.clear()
-                if self._reading is not None and self._reading.done():
-                    self._disconnect()
-                wanted, began = frozenset(self._subscribers), clock()
-                if not wanted or self._beyond_quota():
-                    self._disconnect()
-                    await wait_at_most(self._is_due, PAUSES[1] if wanted else None)
-                    continue
-                if wanted <= self.served or await self._subscribe(wanted, tasks):
-                    await self._is_due.wait()
-                    if self._reading is None or not self._reading.done():
-                        continue
-                    self._disconnect()
-                    self._is_due.clear()
-                if clock() - began > PAUSES[1]:
-                    pause = PAUSES[0]
-                await wait_at_most(self._is_due, pause)
-                pause = min(2 * pause, PAUSES[1])
+                await wait_at_most(self._is_due, await self._follow_subscribers(tasks))
 
-    async def publish(self, topic: str, texts: Sequence[bytes]) -> bool:
+    def reserve_announcement(self, topic: str, *, was_answered: bool) -> float:
+        """Return the seconds that an announcement must wait; if 0, publish it now."""
+        now_ms, last_ms = self._wall_ms(), self._announced_ms.get(topic, 0)
+        topics = self._announced_ms.keys() & {each.name for each in self._subscribers}
+        delay_ms = self.quota.announcement_delay_ms(
+            now_ms, last_ms, len(topics), was_answered=was_answered
+        )
+        if not delay_ms:
+            self._announced_ms[topic] = now_ms
+        return delay_ms / 1000
+
+    def hurry_announcement(self, topic: str) -> None:
+        """Let a topic's next announcement keep no distance from its last one."""
+        self._announced_ms.pop(topic, None)
+
+    async def publish(self, sender: NtfySubscriber, texts: Sequence[bytes]) -> bool:
         """Send the parts of a message; return whether the server took them all."""
-
-        async def post(text: bytes, session: ClientSession) -> None:
-            async with session.post(
-                f"{self.server.url}/{topic}",
-                data=text,
-                headers=_HEADERS,
-                ssl=self._context or True,
-                allow_redirects=False,
-            ) as answer:
-                if answer.status != 200:
-                    raise _RequestError(answer.status)
-
-        if self._beyond_quota():
-            return False
-        is_allowed = self.quota.take(len(texts), self._wall_ms())
-        await self._save_quota()
-        try:
-            for text in texts if is_allowed else ():
-                async with self._requested(lambda each: post(text, each)):  # noqa: B023  # called at once
-                    pass
-        except _RequestError as error:
-            await self._note(error)
-            if self._reading is not None and self._failure is NtfyFailure.UNREACHABLE:
-                self._reading.cancel()  # subscribers announce themselves again
-            return False
-        if self._beyond_quota():
+        is_sent = await self._post(sender.name, texts)
+        if not is_sent:
+            self._unsent.add(sender)
             self._is_due.set()
-        return is_allowed
+        return is_sent
 
-    def _beyond_quota(self) -> NtfyFailure | None:
-        now_ms = self._wall_ms()
-        if self.quota.is_silenced(now_ms):
-            return NtfyFailure.TOO_MANY
-        is_spent = self.quota.sent_today(now_ms) >= DAILY_MESSAGES
-        return NtfyFailure.SPENT if is_spent else None
-
-    def _disconnect(self) -> None:
-        reading, self._reading, self.served = self._reading, None, frozenset()
-        if reading is not None:
-            reading.cancel()
-
-    async def _subscribe(
-        self, wanted: frozenset[NtfySubscriber], tasks: asyncio.TaskGroup
-    ) -> bool:
-        is_open: asyncio.Future[bool] = asyncio.get_running_loop().create_future()
-        reading = tasks.create_task(self._read(wanted, is_open))
-        if not await is_open:
+    async def _post(self, topic: str, texts: Sequence[bytes]) -> bool:
+        now_ms, quota = self._wall_ms(), self.quota
+        seconds = quota.delay_ms(len(texts), now_ms) / 1000
+        if quota.failure(now_ms) or seconds > MAX_DELAY_SECONDS:
             return False
-        new = wanted - self.served
-        self._disconnect()
-        self._reading, self.served, self._failure = reading, wanted, None
-        reading.add_done_callback(lambda _: self._is_due.set())
-        for each in new.intersection(self._subscribers):
-            each.opened(self)
+        is_allowed = quota.take(len(texts), now_ms)
+        quota.pace(len(texts) if is_allowed else 0, now_ms)
+        await self._save_quota()
+        if not is_allowed:
+            return False
+        await asyncio.sleep(seconds)
+        try:
+            for text in texts:
+                if self._connection is None or quota.silence_ms(self._wall_ms()):
+                    return False  # another request has failed meanwhile
+                await self._requests.post(topic, text)
+        except NtfyError as error:
+            if error.refusal.status != 429:
+                self._disconnect()
+            await self._back_off(error.refusal, is_post=True)
+            return False
+        if self._refusal is None:
+            self._failures = 0
         return True
 
-    async def _read(
-        self, wanted: Collection[NtfySubscriber], is_open: asyncio.Future[bool]
+    async def _follow_subscribers(self, tasks: asyncio.TaskGroup) -> float | None:
+        """Take one step to serve all subscribers; return the seconds until the next."""
+        if (old := self._connection) is not None and old.reading.done():
+            self._disconnect()
+            if self._clock() - old.opened_at > _STABLE_SECONDS:
+                self._failures = 0
+            self._postpone(NtfyRefusal())
+        if not self._subscribers:
+            self._disconnect()
+            self._refusal = self._refusal if self._clock() < self._connect_at else None
+            return None
+        now_ms = self._wall_ms()
+        quiet = (
+            max(self.quota.silence_ms(now_ms), self.quota.delay_ms(1, now_ms)) / 1000
+        )
+        if self.quota.failure(now_ms) is NtfyFailure.SPENT:
+            quiet = CHECK_SECONDS
+        self._serve(can_send=not quiet)
+        if self.served.issuperset(self._subscribers):
+            self._refusal = None
+            return min(quiet, CHECK_SECONDS) if self._unsent else None
+        if (seconds := max(quiet, self._connect_at - self._clock())) > 0:
+            return min(seconds, CHECK_SECONDS)
+        try:
+            await self._subscribe(tasks)
+        except NtfyError as error:
+            if error.refusal.failure is NtfyFailure.CROWDED and self._connection:
+                self._disconnect()
+                await asyncio.sleep(CLOSE_SECONDS)
+            else:
+                await self._back_off(error.refusal, is_post=False)
+        return 0
+
+    def _serve(self, *, can_send: bool) -> None:
+        """Tell the subscribers whose topics are now served, or who may send again."""
+        topics = () if self._connection is None else self._connection.topics
+        served = frozenset(each for each in self._subscribers if each.name in topics)
+        told, self.served = served - self.served, served
+        if can_send:
+            told, self._unsent = told | (served & self._unsent), set()
+        for each in told:
+            each.opened(self)
+
+    def _disconnect(self) -> None:
+        old, self._connection, self.served = self._connection, None, frozenset()
+        if old is not None:
+            old.reading.cancel()
+
+    async def _back_off(self, refusal: NtfyRefusal, *, is_post: bool) -> None:
+        """Pause after a failed request: all requests, or only new connections."""
+        now_ms = self._wall_ms()
+        is_limit = refusal.status == 429 and refusal.failure is not NtfyFailure.CROWDED
+        if not (is_limit and (is_post or refusal.code or refusal.retry_seconds)):
+            if self._clock() >= self._connect_at or refusal.is_binding:
+                self._refusal = refusal
+                self._postpone(refusal)
+        elif not self.quota.silence_ms(now_ms):  # requests in parallel count once
+            self._refusal = None
+            self.quota.silence(refusal, self._next_pause(refusal), now_ms)
+            await self._save_quota()
+
+    def _postpone(self, refusal: NtfyRefusal) -> None:
+        connect_at = self._clock() + self._next_pause(refusal)
+        self._connect_at = max(self._connect_at, connect_at)
+
+    def _next_pause(self, refusal: NtfyRefusal) -> float:
+        self._failures += 1
+        return refusal.pause(self._failures - 1, random.random())  # noqa: S311  # jitter
+
+    async def _subscribe(self, tasks: asyncio.TaskGroup) -> None:
+        """Listen to all topics, by a WebSocket or else a stream. Raises `NtfyError`."""
+        topics = frozenset(each.name for each in self._subscribers)
+        listed = ",".join(sorted(topics))
+        if self._has_websockets:
+            try:
+                return await self._open(self._requests.websocket(listed), topics, tasks)
+            except NtfyError as error:
+                if error.refusal.retry_seconds or error.refusal.is_untrusted:
+                    raise
+                # A proxy may pass no WebSocket. And only a stream's refusal has a code.
+                self._has_websockets = not error.refusal.is_binding
+        try:
+            return await self._open(self._requests.stream(listed), topics, tasks)
+        except NtfyError as error:
+            self._has_websockets |= not error.refusal.status  # a proxy may buffer it
+            raise
+
+    async def _open(
+        self,
+        events: AsyncGenerator[str | bytes],
+        topics: frozenset[str],
+        tasks: asyncio.TaskGroup,
     ) -> None:
-        topics = ",".join(sorted({each.name for each in wanted}))
+        """Replace the connection, once the first event has come. Raises `NtfyError`."""
+        self.quota.pace(1, self._wall_ms())
+        if await anext(events, None) is None:
+            raise NtfyError(NtfyRefusal())
+        old, reading = self._connection, tasks.create_task(self._read(events))
+        reading.add_done_callback(lambda _: self._is_due.set())
+        self._connection = _Connection(topics, reading, self._clock())
+        self._refusal = None
+        if old is not None:
+            old.reading.cancel()
+        self._serve(can_send=False)
 
-        async def connect(session: ClientSession) -> ClientWebSocketResponse:
-            socket = await session.ws_connect(
-                f"{self.server.url}/{topics}/ws",
-                ssl=self._context or True,
-                heartbeat=HEARTBEAT_SECONDS,
-                max_msg_size=_MAX_EVENT_BYTES,
-            )
-            if not isinstance((await socket.receive()).data, str):  # the event "open"
-                raise _RequestError
-            return socket
-
-        try:
-            await self._prepare()
-            async with self._requested(connect) as socket:
-                is_open.set_result(True)
-                async for each in socket:
-                    self._deliver(each.data)
+    async def _read(self, events: AsyncGenerator[str | bytes]) -> None:
+        with suppress(NtfyError):
+            async with aclosing(events):
+                async for each in events:
+                    self._deliver(each)
                     await asyncio.sleep(0)  # a flood must not block the event loop
-        except _RequestError as error:
-            await self._note(error)
-            if not is_open.done():
-                is_open.set_result(False)
 
-    async def _prepare(self) -> None:
-        """Load the libraries and certificates, off the loop. Raises `_RequestError`."""
-        try:
-            for name in _SLOW_IMPORTS:
-                await asyncio.to_thread(import_module, name)
-            if self.server.url.startswith("https:"):
-                self._context = await asyncio.to_thread(client_context)
-        except OSError:  # no file descriptor is free
-            raise _RequestError from None
-
-    def _deliver(self, data: object) -> None:
-        with suppress(msgspec.DecodeError):
-            event = _EVENTS.decode(data if isinstance(data, str) else "")
+    def _deliver(self, data: str | bytes) -> None:
+        with suppress(msgspec.DecodeError, UnicodeDecodeError):
+            event = _EVENTS.decode(data)
             for each in [*self._subscribers]:
                 if event.event == "message" and event.topic == each.name:
                     each.receive(self, event.message)
-
-    async def _note(self, error: _RequestError) -> None:
-        is_forbidden = error.status in {401, 403}
-        self._failure = (
-            NtfyFailure.FORBIDDEN if is_forbidden else NtfyFailure.UNREACHABLE
-        )
-        if error.status == 429:
-            self.quota.silence(self._wall_ms())
-            await self._save_quota()
-
-    @asynccontextmanager
-    async def _requested[Result](
-        self, request: Callable[[ClientSession], Awaitable[Result]]
-    ) -> AsyncIterator[Result]:
-        """Yield the result of a request while its session is open.
-
-        The system's proxy is tried first. Raises `_RequestError`.
-        """
-        from aiohttp.client import ClientError, ClientSession, ClientTimeout
-
-        from transport.relay.tunnel import TunnelConnector
-        from transport.relay.websocket import chosen_proxy
-
-        host, token = self.server.host, self.server.token
-        headers = {"Authorization": f"Bearer {token}"} if token else {}
-
-        async def by(tunnel: TunnelConnector | None) -> Result:
-            session = ClientSession(
-                connector=tunnel, headers=headers, timeout=ClientTimeout(total=None)
-            )
-            await sessions.enter_async_context(session)
-            async with asyncio.timeout(REQUEST_SECONDS):
-                return await request(session)
-
-        async with AsyncExitStack() as sessions:
-            try:
-                try:
-                    proxy = await asyncio.to_thread(chosen_proxy, host)
-                    result = await by(
-                        None
-                        if proxy is None
-                        else TunnelConnector(proxy, host, self._context)
-                    )
-                except RelayError:  # the proxy may be that of another network
-                    result = await by(None)
-                yield result
-            except (ClientError, OSError) as error:  # a TimeoutError is an OSError
-                raise _RequestError(getattr(error, "status", 0)) from None
 
 
 _EVENTS: Final = msgspec.json.Decoder(_Event)

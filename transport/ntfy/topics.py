@@ -2,7 +2,7 @@
 
 Specification: docs/protocol/ntfy.md. Rules of this file:
 
-1. A topic's name and key derive from one secret, so its server can read nothing.
+1. A topic's name and key derive from secrets, so its server can read nothing.
 2. A message is split into parts that ntfy does not turn into attachments.
 3. A message counts once, and only near its time: a replay gets no answer.
 """
@@ -69,8 +69,10 @@ class _Part(msgspec.Struct, frozen=True, array_like=True):
 class NtfyTopic:
     """The name and key of an ntfy topic; splits, encrypts and reassembles messages."""
 
-    def __init__(self, secret: bytes) -> None:
-        self.name: Final = f"fractality-{derive(secret, 'ntfy topic').hex()[:32]}"
+    def __init__(self, secret: bytes, shared: bytes | None = None) -> None:
+        """With the secret `shared`, it has that topic's name, but its own key."""
+        digits = derive(shared or secret, "ntfy topic").hex()[:32]
+        self.name: Final = f"fractality-{digits}"
         self._key = derive(secret, "ntfy key")
         self._unfinished: dict[bytes, dict[int, bytes]] = {}
 

@@ -74,6 +74,13 @@ def secret_hash(secret: bytes) -> bytes:
     return hashlib.sha256(b"fractality/1 circle invitation\0" + secret).digest()
 
 
+def topic_secret(circle: CircleId, public_key: bytes) -> bytes:
+    """Return the secret of the ntfy topic for all tickets of one inviting device."""
+    return hashlib.sha256(
+        b"fractality/1 circle inviter\0" + circle + public_key
+    ).digest()
+
+
 def reachable(addresses: Sequence[str]) -> tuple[str, ...]:
     """Return the addresses that fit into a ticket."""
     fitting = (each for each in addresses if 0 < len(each) <= MAX_ADDRESS_BYTES)

@@ -140,7 +140,7 @@ def find_invitation(
 
 
 def read_open_invitations(
-    connection: apsw.Connection, circle: CircleId, now_ms: int, limit: int
+    connection: apsw.Connection, circle: CircleId, now_ms: int, limit: int | None
 ) -> list[bytes]:
     """Return the hashes of the secrets of tickets that are valid, the newest first.
 
@@ -149,7 +149,7 @@ def read_open_invitations(
     rows = connection.execute(
         f"SELECT secret_hash FROM circle_invitation WHERE circle = {CIRCLE_NUMBER}"
         " AND expires_ms > ? ORDER BY expires_ms DESC LIMIT ?",
-        (circle, now_ms, limit),
+        (circle, now_ms, -1 if limit is None else limit),
     )
     return [bytes(secret_hash) for (secret_hash,) in rows]
 

@@ -62,6 +62,7 @@ from transport.pairing.circle_ticket import (
     Ticket,
     format_ticket,
     secret_hash,
+    topic_secret,
 )
 from transport.rate_limit import TokenBuckets
 
@@ -203,15 +204,19 @@ class Inviting:
                 piece = self._provisioning_cache.piece(further, self._provisioning)
                 yield number, seal_answer(circle, request, piece)
 
-    async def open_tickets(self) -> Sequence[bytes]:
+    @property
+    def topic_secret(self) -> bytes:
+        """The secret of the ntfy topic that all tickets of this device share."""
+        device = self._records.identity.device
+        return topic_secret(self._records.circle, device.public_key)
+
+    async def open_tickets(self, limit: int | None = MAX_WATCHED) -> Sequence[bytes]:
         """Return the hashes of the secrets of the newest tickets that are valid."""
         circle, now_ms = self._records.circle, self._deps.wall_ms()
         if not self._deps.is_open() or self._deps.is_paused():
             return ()
         return await self._store.read(
-            lambda connection: read_open_invitations(
-                connection, circle, now_ms, MAX_WATCHED
-            )
+            lambda connection: read_open_invitations(connection, circle, now_ms, limit)
         )
 
     async def _answer(self, request: CircleJoinRequest) -> CircleJoinAnswer | None:

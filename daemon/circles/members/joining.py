@@ -45,7 +45,7 @@ from transport.pairing.circle_messages import (
     CircleJoinRequest,
     CircleProvisioning,
 )
-from transport.pairing.circle_ticket import Ticket, secret_hash
+from transport.pairing.circle_ticket import Ticket, secret_hash, topic_secret
 from transport.waiting import first_answer
 
 HANDLER_NAME: Final = "circlejoin"
@@ -143,14 +143,23 @@ async def join_at_topic(
         return await deps.post(address, HANDLER_NAME, question)
 
     internet, ticket = deps.internet, application.ticket
-    joining, topic = application.joiner(deps.randomness), secret_hash(ticket.secret)
-    routes = InviterRoutes(internet, topic, ticket.addresses, ask_at, waits=waits)
+    joining = application.joiner(deps.randomness)
+    routes = InviterRoutes(
+        internet,
+        secret_hash(ticket.secret),
+        ticket.addresses,
+        ask_at,
+        waits=waits,
+        shared=topic_secret(ticket.circle, ticket.public_key),
+    )
     action: CircleJoinerAction = joining.start()
     async with routes:
         while isinstance(action, AskCircle):
             try:
                 action = joining.receive(await routes.ask(action.message))
-            except PostError, PeerError:
+            except (PostError, PeerError) as error:
+                if waits and isinstance(error, PostError):
+                    continue  # a later piece was lost, so wait for the inviter again
                 message = why_unanswered(internet, ticket.addresses)
                 raise NobodyAnswersError(message) from None
     if isinstance(action, CircleJoinFailed):

@@ -14,11 +14,11 @@ _CHECK_SECONDS: Final = 60.0
 
 
 class TicketTopics:
-    """Listens to the topic of each valid ticket while `run` runs."""
+    """Listens for the holders of all valid tickets while `run` runs."""
 
     def __init__(self, inviting: Inviting, internet: Internet) -> None:
         self._inviting = inviting
-        self._topics = InvitationTopics(internet)
+        self._topics = InvitationTopics(internet, inviting.topic_secret)
         self._changed = asyncio.Event()
 
     def check_now(self) -> None:
@@ -37,7 +37,7 @@ class TicketTopics:
 
     async def _follow_tickets(self) -> bool:
         """Attend the topics of the valid tickets; return whether there are any."""
-        tickets = await self._inviting.open_tickets()
+        tickets = await self._inviting.open_tickets(limit=None)
         used = [each for each in tickets if await self._inviting.is_used_up(each)]
         self._topics.attend(
             dict.fromkeys(tickets, self._inviting.answer_at_topic), used

@@ -4,6 +4,7 @@ Rule: while it is off, neither an ntfy server nor its STUN server is contacted.
 """
 
 import asyncio
+import hashlib
 import logging
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import AsyncExitStack, contextmanager, suppress
@@ -18,11 +19,17 @@ from crdt.store.private_files import write_private
 from daemon.core.home.config import Config, change_settings
 from daemon.core.home.home import NTFY_QUOTA_NAME
 from daemon.sync.store_and_forward.visits import Visits
-from transport.addresses import parse_address
+from transport.discovery.local_addresses import local_addresses
 from transport.lifetime import RunningPart
-from transport.links.ice_servers import StunServer, TurnServer, parse_turn_server
-from transport.ntfy.client import NtfyClient, NtfyFailure, NtfySubscriber
+from transport.links.ice_servers import (
+    StunServer,
+    TurnServer,
+    parse_stun_server,
+    parse_turn_server,
+)
+from transport.ntfy.client import NtfyClient, NtfySubscriber
 from transport.ntfy.quota import NtfyQuota
+from transport.ntfy.refusals import NtfyFailure
 from transport.ntfy.servers import NtfyServer, as_addresses, parse_servers
 
 logger = logging.getLogger(__name__)
@@ -45,8 +52,7 @@ class InternetSettings(Confidential, frozen=True):
 
     @property
     def stun(self) -> StunServer:
-        address = parse_address(self.stun_server or DEFAULT_STUN, "stun_server")
-        return StunServer(address.host, address.port)
+        return parse_stun_server(self.stun_server or DEFAULT_STUN)
 
     @property
     def turn(self) -> TurnServer | None:
@@ -154,6 +160,7 @@ class Internet(RunningPart):
     def network_changed(self) -> None:
         """Connect anew: this machine woke up or has other addresses."""
         for client in self._running:
+            client.quota.enter(_network())
             client.network_changed()
         for check in self._watchers if self._running else ():
             check()
@@ -174,6 +181,7 @@ class Internet(RunningPart):
                 wall_ms=self.wall_ms,
                 save_quota=self._save_quotas,
             )
+            client.quota.enter(_network())
             listening = Visits("a connection to an ntfy server").succeed(client.run)
             self._running[client] = self._tasks.create_task(listening)
 
@@ -188,3 +196,9 @@ class Internet(RunningPart):
 
         if self._home is not None:
             await asyncio.shield(save(self._home / NTFY_QUOTA_NAME))
+
+
+def _network() -> str:
+    """Return a text that differs when this machine has other addresses."""
+    listed = " ".join(sorted(map(str, local_addresses())))
+    return hashlib.sha256(listed.encode()).hexdigest()[:16]

@@ -6,7 +6,7 @@ costs this device no message.
 
 import asyncio
 from collections.abc import Awaitable, Callable
-from contextlib import AsyncExitStack, suppress
+from contextlib import AsyncExitStack, ExitStack, suppress
 from typing import Final
 
 import msgspec
@@ -17,7 +17,7 @@ from crdt.keys.identity import Identity
 from daemon.sync.connections.internet import Internet
 from transport.containment import contained
 from transport.lifetime import RunningPart, run_with
-from transport.ntfy.client import NtfyClient, new_id
+from transport.ntfy.client import CHECK_SECONDS, NtfyClient, new_id
 from transport.ntfy.topics import (
     Arrival,
     NtfyTopic,
@@ -27,6 +27,7 @@ from transport.ntfy.topics import (
 )
 from transport.relay.meeting import REPLY_SECONDS
 from transport.relay.meeting_frames import MeetingCall, MeetingReply
+from transport.waiting import wait_at_most
 
 _MAX_WAITING: Final = 64
 _MAX_ANSWERING: Final = 16
@@ -38,20 +39,42 @@ class TopicCalls(RunningPart):
     Whoever knows the topic's secret is accepted. Subclasses override the hooks.
     """
 
-    def __init__(self, internet: Internet, secret: bytes, me: DeviceId) -> None:
+    reply_seconds = REPLY_SECONDS
+    listens_at_once = True
+    """Otherwise the topic costs no request until `listen` is called."""
+
+    def __init__(
+        self,
+        internet: Internet,
+        secret: bytes,
+        me: DeviceId,
+        shared: bytes | None = None,
+    ) -> None:
+        """`secret` and `shared` are those of `NtfyTopic`."""
+        self.was_answered = False
+        """Whether the last announcement has led to a link."""
         self._internet = internet
-        self._topic = NtfyTopic(secret)
+        self._topic = NtfyTopic(secret, shared)
         self.name: Final = self._topic.name
         self._me = me
         self._replays = ReplayWindow()
         self._inbox = asyncio.Queue[tuple[NtfyClient, SignedMessage]](_MAX_WAITING)
         self._calls: dict[tuple[bytes, bytes], asyncio.Future[bytes | None]] = {}
         self._jobs: set[asyncio.Task[None]] = set()
+        self._unannounced: set[NtfyClient] = set()
+        self._should_announce = asyncio.Event()
+        self._subscription = ExitStack()
 
     async def _start(self, parts: AsyncExitStack) -> None:
         parts.push_async_callback(self._end_jobs)
-        await run_with(parts, self._keep_reading())
-        parts.enter_context(self._internet.subscribed(self))
+        await run_with(parts, self._keep_reading(), self._keep_announcing())
+        parts.enter_context(self._subscription)
+        if self.listens_at_once:
+            self.listen()
+
+    def listen(self) -> None:
+        """Subscribe to the topic until the context closes. Call this only once."""
+        self._subscription.enter_context(self._internet.subscribed(self))
 
     @property
     def clients(self) -> list[NtfyClient]:
@@ -60,6 +83,9 @@ class TopicCalls(RunningPart):
 
     def opened(self, client: NtfyClient, /) -> None:
         """Hook: a server begins to deliver this topic."""
+
+    def arrival(self) -> Arrival | None:
+        """Hook: return this device's announcement; None if nobody needs one."""
 
     def arrived(
         self, client: NtfyClient, sender: DeviceId, arrival: Arrival, /
@@ -85,6 +111,11 @@ class TopicCalls(RunningPart):
             if (signed := self._topic.open(text)) is not None:
                 self._inbox.put_nowait((client, signed))
 
+    def announce(self, *clients: NtfyClient) -> None:
+        """Send `arrival` to these servers, as soon as their budgets allow."""
+        self._unannounced.update(clients)
+        self._should_announce.set()
+
     async def send(
         self,
         client: NtfyClient,
@@ -95,7 +126,7 @@ class TopicCalls(RunningPart):
         sender = self._me if signer is None else signer.device
         message = TopicMessage(new_id(), sender, self._internet.wall_ms(), frame)
         texts = self._topic.seal(message.id, self.signed(message, signer))
-        return self in client.served and await client.publish(self.name, texts)
+        return self in client.served and await client.publish(self, texts)
 
     async def call(
         self,
@@ -107,10 +138,11 @@ class TopicCalls(RunningPart):
     ) -> bytes | None:
         """Send the request `name` to a device; return its reply, None without one."""
         call = MeetingCall(peer, new_id(), name, body)
-        reply = self._calls[peer, call.id] = asyncio.get_running_loop().create_future()
+        reply = self._calls[peer, call.id] = asyncio.Future[bytes | None]()
         try:
-            is_sent = await self.send(client, call, signer)
-            return await asyncio.wait_for(reply, REPLY_SECONDS) if is_sent else None
+            if not await self.send(client, call, signer):
+                return None
+            return await asyncio.wait_for(reply, self.reply_seconds)
         except TimeoutError:
             return None
         finally:
@@ -132,6 +164,28 @@ class TopicCalls(RunningPart):
         for each in self._jobs:
             each.cancel()
         await asyncio.gather(*self._jobs, return_exceptions=True)
+
+    async def _keep_announcing(self) -> None:
+        while True:
+            self._should_announce.clear()
+            delays = [await self._announce_at(each) for each in [*self._unannounced]]
+            seconds = min(filter(None, delays), default=None)
+            await wait_at_most(self._should_announce, seconds)
+
+    async def _announce_at(self, client: NtfyClient) -> float:
+        """Announce this device and return 0, or return the seconds until a next try."""
+        arrival = self.arrival() if self in client.served else None
+        if arrival is not None and (
+            seconds := client.reserve_announcement(
+                self.name, was_answered=self.was_answered
+            )
+        ):
+            return min(seconds, CHECK_SECONDS)
+        self._unannounced.discard(client)
+        if arrival is not None:
+            self.was_answered = False
+            await self.send(client, arrival)
+        return 0
 
     async def _keep_reading(self) -> None:
         while True:

@@ -220,6 +220,8 @@ class NtfyMeeting(RunningPart):
     def link_began(self, peer: DeviceId) -> None:
         self._signalled_ms.pop(peer, None)
         self._permits.pop(peer, None)
+        for topic in self._topics:
+            topic.was_answered |= peer in self.group.others()
         self.expect_offers()
         self._changed()
 
@@ -240,6 +242,9 @@ class NtfyMeeting(RunningPart):
         """Announce this device again, at the person's request."""
         if self.internet.clients:
             self.internet.check_now()
+            for topic in self._topics:
+                for client in topic.clients:
+                    client.hurry_announcement(topic.name)
             self._should_retry.set()
 
     def opened(self) -> None:
@@ -253,6 +258,14 @@ class NtfyMeeting(RunningPart):
         """Tell the other devices that this one is online, so that they call it."""
         self.expect_offers()
         self._has_come_online.set()
+
+    def arrival(self) -> Arrival | None:
+        """Return this device's announcement; None if it has links to all others."""
+        sound, shown = self._sound(), self.group.introduction()
+        if sound.issuperset(self.group.others()):
+            return None
+        shown = shown if len(shown) <= MAX_INTRODUCTION_BYTES else b""
+        return Arrival((*sound,)[:MAX_LINKED], shown)
 
     async def take_turn(
         self,
@@ -306,17 +319,13 @@ class NtfyMeeting(RunningPart):
             await is_due.wait()
             await asyncio.sleep(_SETTLE_SECONDS)
             is_due.clear()
-            sound = self._sound()
-            if not self._topics or sound.issuperset(self.group.others()):
+            if not self._topics or self.arrival() is None:
                 continue
             if not rate.take(self._now_ms()):
                 await asyncio.sleep(60)
                 is_due.set()
                 continue
-            topic, shown = self._topics[0], self.group.introduction()
-            shown = shown if len(shown) <= MAX_INTRODUCTION_BYTES else b""
-            for client in topic.clients:
-                await topic.send(client, Arrival((*sound,)[:MAX_LINKED], shown))
+            self._topics[0].announce(*self._topics[0].clients)
 
 
 class _MemberTopic(TopicCalls):
@@ -328,6 +337,9 @@ class _MemberTopic(TopicCalls):
 
     def opened(self, _: NtfyClient, /) -> None:
         self._meeting.opened()
+
+    def arrival(self) -> Arrival | None:
+        return self._meeting.arrival()
 
     def signed(
         self, message: TopicMessage, signer: Identity | None, /

@@ -13,7 +13,7 @@ import msgspec
 from crdt.ids import DeviceId
 from daemon.sync.connections.ntfy_meeting import NtfyMeeting
 from fractality_client.messages import Message
-from transport.ntfy.client import NtfyFailure
+from transport.ntfy.refusals import NtfyFailure
 from transport.port_mapping.causes import OUTER_FIXES, OuterCause
 
 
@@ -188,7 +188,27 @@ _OTHER_SERVER: Final = Message(
     " another ntfy server on both sides, a transfer folder or a relay. See 'fractality"
     " internet --help'.",
 )
+_WAIT_FOR_SERVER: Final = Message(
+    "ntfy.busy.fix",
+    "This device tries again within minutes. Existing connections go on, and devices in"
+    " the same network need no server. A large group is better off with its own ntfy"
+    " server or a relay. See 'fractality internet --help'.",
+)
+_CHECK_SERVER: Final = Message(
+    "ntfy.blocked.fix",
+    "Check the server's address. Ask the network's administrator to allow it, or use"
+    " another server on both sides. See 'fractality internet --help'.",
+)
 NTFY_FIXES: Final = {
+    NtfyFailure.CERTIFICATE: Message(
+        "ntfy.certificate.fix",
+        "If this network has a sign-in page, sign in. If it inspects TLS, add its root"
+        " certificate to the system. Also check this computer's clock.",
+    ),
+    NtfyFailure.BLOCKED: _CHECK_SERVER,
+    NtfyFailure.REJECTED: _CHECK_SERVER,
+    NtfyFailure.BUSY: _WAIT_FOR_SERVER,
+    NtfyFailure.CROWDED: _WAIT_FOR_SERVER,
     NtfyFailure.UNREACHABLE: Message(
         "ntfy.unreachable.fix",
         "Check this network. Existing connections go on. If the server stays away, use"

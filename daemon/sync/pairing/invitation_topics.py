@@ -1,7 +1,8 @@
 """Carries the messages of an invitation through the ntfy topic of its secret.
 
-Specification: docs/protocol/ntfy.md, "Invitations". Rule: a joiner does not poll. It
-asks when it comes online, and again when the inviter announces that it has.
+Specification: docs/protocol/ntfy.md, "Invitations". Rule: a joiner uses ntfy only if no
+address answers, and does not poll there. It asks when it comes online, and again when
+the inviter announces that it has.
 """
 
 import asyncio
@@ -12,6 +13,7 @@ from typing import Final
 
 from crdt.errors import InvalidError
 from crdt.ids import DeviceId
+from crdt.keys.identity import Identity
 from daemon.sync.connections.internet import Internet
 from daemon.sync.connections.ntfy_calls import TopicCalls
 from fractality_client.messages import Message
@@ -19,16 +21,19 @@ from transport.addresses import Address, parse_address
 from transport.containment import ContainedTasks
 from transport.dialing.endpoint import PostError, PostFailure
 from transport.lifetime import RunningPart
-from transport.ntfy.client import REQUEST_SECONDS, NtfyClient, new_id
+from transport.ntfy.client import MAX_DELAY_SECONDS, NtfyClient, new_id
+from transport.ntfy.requests import REQUEST_SECONDS
 from transport.ntfy.servers import servers_in
 from transport.ntfy.topics import Arrival
-from transport.relay.meeting_frames import INVITER, MeetingCall
+from transport.rate_limit import TokenBucket
+from transport.relay.meeting import REPLY_SECONDS
+from transport.relay.meeting_frames import INVITER, MeetingCall, MeetingReply
 from transport.waiting import first_answer, wait_at_most
 
 LINGER_SECONDS: Final = 15.0
 """After an invitation has ended, its last answers may still be asked for."""
-_HEAD_START_SECONDS: Final = 0.5
-"""An inviter in the same network answers sooner, and no message is spent."""
+_RETRY_SECONDS: Final = 60.0
+"""How often a waiting joiner tries the inviter's addresses, which costs no message."""
 _CALL_NAME: Final = "join"
 
 type AnswerJoiner = Callable[[bytes], Awaitable[bytes | None]]
@@ -38,8 +43,11 @@ type AnswerJoiner = Callable[[bytes], Awaitable[bytes | None]]
 class InvitationTopics(RunningPart):
     """Answers joiners at the topics of open invitations."""
 
-    def __init__(self, internet: Internet) -> None:
+    def __init__(self, internet: Internet, shared: bytes | None = None) -> None:
+        """With the secret `shared`, all invitations have one topic and announcement."""
         self._internet = internet
+        self._shared = shared
+        self._announcer: _InviterTopic | None = None
         self._wanted: Collection[bytes] = ()
         self._used: Collection[bytes] = ()
         self._running: dict[bytes, asyncio.Task[None]] = {}
@@ -64,16 +72,23 @@ class InvitationTopics(RunningPart):
         self._wanted, self._used = wanted, used
         self._changed.set()
         self._changed = asyncio.Event()
+        if wanted and self._shared is not None:
+            wanted = self._wanted = {self._shared: _ignore, **wanted}
         for secret, answer in wanted.items():
             if self._is_open and secret not in self._running:
                 listening = self._listen(secret, answer)
                 self._running[secret] = self._tasks.create_task(listening)
 
     async def _listen(self, secret: bytes, answer: AnswerJoiner) -> None:
-        def is_open() -> bool:
-            return secret in self._wanted and secret not in self._used
+        def is_awaited() -> bool:
+            unused = {*self._wanted} - {*self._used, self._shared}
+            return bool(unused) if secret == self._shared else secret in unused
 
-        async with _InviterTopic(self._internet, secret, answer, is_open):
+        topic = _InviterTopic(self._internet, secret, self._shared, answer, is_awaited)
+        if secret == self._shared:
+            self._announcer = topic
+        topic.announcer = self._announcer or topic
+        async with topic:
             while secret in self._wanted:
                 await self._changed.wait()
                 if secret not in self._wanted:
@@ -81,29 +96,73 @@ class InvitationTopics(RunningPart):
             del self._running[secret]
 
 
+async def _ignore(_: bytes) -> None:
+    """Give no answer to a call."""
+
+
 class _InviterTopic(TopicCalls):
     def __init__(
         self,
         internet: Internet,
         secret: bytes,
+        shared: bytes | None,
         answer: AnswerJoiner,
-        is_open: Callable[[], bool],
+        is_awaited: Callable[[], bool],
     ) -> None:
-        super().__init__(internet, secret, INVITER)
+        super().__init__(internet, secret, INVITER, shared)
+        self.announcer = self
+        """The topic whose announcements the holders of this invitation hear."""
+        self.owes_reply = False
         self._answer = answer
-        self._is_open = is_open
+        self._is_awaited = is_awaited
 
     def opened(self, client: NtfyClient, /) -> None:
-        if self._is_open():
-            self.in_background(partial(self.send, client, Arrival()))
+        if self.announcer is self or self.announcer.owes_reply:
+            self.announcer.announce(client)
+
+    def arrival(self) -> Arrival | None:
+        return Arrival() if self.owes_reply or self._is_awaited() else None
+
+    async def send(
+        self,
+        client: NtfyClient,
+        frame: Arrival | MeetingCall | MeetingReply,
+        signer: Identity | None = None,
+    ) -> bool:
+        """Publish a frame. After a lost reply, an announcement makes joiners retry."""
+        is_sent = await super().send(client, frame, signer)
+        if isinstance(frame, Arrival):
+            self.owes_reply &= not is_sent
+        elif not is_sent:
+            self.announcer.owes_reply = True
+            client.hurry_announcement(self.name)
+        return is_sent
 
     async def answer(self, _: DeviceId, call: MeetingCall, /) -> bytes | None:
         # A call that is broken off must not leave a device half admitted.
         return await asyncio.shield(self._answer(call.body))
 
 
+class _InviterWatch(TopicCalls):
+    """Hears the announcements at a topic that several invitations share."""
+
+    listens_at_once = False
+
+    def __init__(self, internet: Internet, shared: bytes, heard: asyncio.Event) -> None:
+        super().__init__(internet, shared, DeviceId(new_id()))
+        self._heard = heard
+        # Holders of other invitations can forge them, and each costs a request.
+        self._rate = TokenBucket(12, 1 / 1800, internet.wall_ms())
+
+    def arrived(self, _: NtfyClient, sender: DeviceId, _arrival: Arrival, /) -> None:
+        if sender == INVITER and self._rate.take(self._internet.wall_ms()):
+            self._heard.set()
+
+
 class InviterRoutes(TopicCalls):
     """A joiner's routes to an inviter: the invitation's addresses and ntfy servers."""
+
+    listens_at_once = False
 
     def __init__(
         self,
@@ -113,14 +172,36 @@ class InviterRoutes(TopicCalls):
         post: Callable[[Address, bytes], Awaitable[bytes]],
         *,
         waits: bool,
+        shared: bytes | None = None,
     ) -> None:
-        """If it `waits`, the first message is repeated until the inviter answers."""
-        super().__init__(internet, secret, DeviceId(new_id()))
+        """If it `waits`, the first message is repeated until the inviter answers.
+
+        `shared` is that of the inviter's `InvitationTopics`.
+        """
+        super().__init__(internet, secret, DeviceId(new_id()), shared)
+        if waits:
+            self.reply_seconds = MAX_DELAY_SECONDS + REPLY_SECONDS
         self._addresses = addresses
         self._post = post
         self._waits = waits
         self._has_news = asyncio.Event()
         self._route: AnswerJoiner | None = None
+        self._is_listening = False
+        self._watch = (
+            _InviterWatch(internet, shared, self._has_news) if shared else None
+        )
+
+    async def _start(self, parts: AsyncExitStack) -> None:
+        await super()._start(parts)
+        if self._watch is not None:
+            await parts.enter_async_context(self._watch)
+
+    def listen(self) -> None:
+        if not self._is_listening:
+            self._is_listening = True
+            super().listen()
+            if self._watch is not None:
+                self._watch.listen()
 
     def opened(self, _: NtfyClient, /) -> None:
         self._has_news.set()
@@ -135,36 +216,52 @@ class InviterRoutes(TopicCalls):
         The route that answers first carries all further messages.
         """
         if self._route is None:
-            answer = await self._find_route(message)
+            answer = await self._ask_addresses(message) or await self._ask_ntfy(message)
             while answer is None and (self._waits or self._has_news.is_set()):
-                await self._has_news.wait()
-                answer = await self._find_route(message)
+                await wait_at_most(self._has_news, _RETRY_SECONDS)
+                answer = await self._ask_addresses(message)
+                if answer is None and self._has_news.is_set():
+                    answer = await self._ask_ntfy(message)
         else:
             answer = await self._route(message)
         if answer is None:
+            self._route = None
             raise PostError(PostFailure.SILENT)
         return answer
 
-    async def _find_route(self, message: bytes) -> bytes | None:
-        async def by(route: AnswerJoiner) -> bytes | None:
-            answer = await route(message)
-            if answer is not None:
-                self._route = route
-            return answer
+    async def _try(self, route: AnswerJoiner, message: bytes) -> bytes | None:
+        answer = await route(message)
+        if answer is not None:
+            self._route = route
+        return answer
 
-        async def by_ntfy() -> bytes | None:
-            await asyncio.sleep(_HEAD_START_SECONDS)
-            named = clients_for(self._internet, self._addresses)
-            if named and not self.clients:
-                await wait_at_most(self._has_news, REQUEST_SECONDS)
-            self._has_news.clear()
-            for client in named:
-                if answer := await by(partial(self.call, client, INVITER, _CALL_NAME)):
-                    return answer
-            return None
+    async def _ask_addresses(self, message: bytes) -> bytes | None:
+        routes = (partial(self._ask_at, each) for each in self._addresses)
+        return await first_answer(self._try(each, message) for each in routes)
 
-        direct = (by(partial(self._ask_at, each)) for each in self._addresses)
-        return await first_answer((*direct, by_ntfy()))
+    async def _ask_ntfy(self, message: bytes) -> bytes | None:
+        self.listen()
+        named = clients_for(self._internet, self._addresses)
+        if named and not self.clients:
+            await wait_at_most(self._has_news, REQUEST_SECONDS)
+        self._has_news.clear()
+        for client in named:
+            if answer := await self._try(partial(self._ask_through, client), message):
+                return answer
+        return None
+
+    async def _ask_through(self, client: NtfyClient, message: bytes) -> bytes | None:
+        """Call the inviter. A busy one replies late, or announces itself anew."""
+
+        async def ask() -> bytes:
+            return await self.call(client, INVITER, _CALL_NAME, message) or b""
+
+        async def give_up() -> bytes:
+            await asyncio.sleep(REPLY_SECONDS)
+            await self._has_news.wait()
+            return b""
+
+        return await first_answer((ask(), give_up())) or None
 
     async def _ask_at(self, address: str, message: bytes) -> bytes | None:
         with suppress(InvalidError, PostError):

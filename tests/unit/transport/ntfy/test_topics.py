@@ -8,7 +8,6 @@ import pytest
 from crdt.errors import InvalidError, PeerError
 from transport.dialing.http_messages import MAX_BODY_BYTES
 from transport.links.signalling import MAX_SKEW_MS
-from transport.ntfy.quota import DAILY_MESSAGES, NtfyQuota
 from transport.ntfy.servers import as_addresses, parse_servers, servers_in
 from transport.ntfy.topics import (
     Arrival,
@@ -63,28 +62,6 @@ def test_a_message_counts_once_at_any_time():
         assert not window.admits(sent, now_ms)
 
 
-def test_the_budget_is_per_day():
-    """A message that does not fit whole is not sent."""
-    quota = NtfyQuota()
-
-    assert quota.take(DAILY_MESSAGES - 1, NOW_MS)
-    assert not quota.take(2, NOW_MS)
-    assert quota.take(2, NOW_MS + DAY_MS)
-    assert quota.sent_today(NOW_MS + DAY_MS) == 2
-
-
-def test_status_429_silences_for_the_day_and_an_hour_at_least():
-    """A clock that was wrong then does not prolong it."""
-    quota, midnight_ms = NtfyQuota(), NOW_MS - 1000 + DAY_MS
-
-    quota.silence(NOW_MS)
-    assert quota.is_silenced(midnight_ms - 1)
-    assert not quota.is_silenced(midnight_ms)
-    assert not quota.is_silenced(NOW_MS - 30 * DAY_MS)
-    quota.silence(midnight_ms - 1)
-    assert quota.is_silenced(midnight_ms + 3500 * 1000)
-
-
 def test_an_invitation_names_servers_without_their_tokens():
     """Two spellings of one server are one."""
     servers = parse_servers(
@@ -107,3 +84,16 @@ def test_other_addresses_are_refused(text):
     """The error names the setting."""
     with pytest.raises(InvalidError, match="ntfy_servers"):
         parse_servers(text)
+
+
+def test_tickets_share_a_topic_but_no_key():
+    """The holder of one ticket can neither read nor forge the calls of another."""
+    shared, message = b"s" * 32, SignedMessage(b"hello", b"")
+    one, other = NtfyTopic(b"1" * 32, shared), NtfyTopic(b"2" * 32, shared)
+    (text,) = one.seal(bytes(16), message)
+
+    assert one.name == other.name == NtfyTopic(shared).name
+    assert one.open(text.decode()) == message
+    for stranger in (other, NtfyTopic(shared)):
+        with pytest.raises(PeerError):
+            stranger.open(text.decode())

@@ -23,6 +23,7 @@ from transport.pairing.circle_ticket import (
     format_ticket,
     parse_ticket,
     secret_hash,
+    topic_secret,
 )
 
 ROOT: Final = Path(__file__).parents[4]
@@ -53,6 +54,8 @@ def test_a_ticket_has_these_bytes() -> None:
     assert parse_ticket(VECTOR["ticket"]) == TICKET
     assert TICKET.circle.hex() == VECTOR["circle"]
     assert secret_hash(TICKET.secret).hex() == VECTOR["secret_hash"]
+    shared = topic_secret(TICKET.circle, TICKET.public_key)
+    assert shared.hex() == VECTOR["topic_secret"]
 
 
 def test_messages_have_these_bytes() -> None:
