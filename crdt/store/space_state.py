@@ -34,6 +34,8 @@ class LocalSpace(msgspec.Struct, omit_defaults=True):
     """By source: the folder's last synced path in the vault."""
     placed: set[str] = set()
     """Sources whose folders the daemon has added by itself."""
+    discarded: set[str] = set()
+    """Sources whose folders synced here until the copy of a new reader was replaced."""
     unshared: set[str] = set()
     """The ids of the requests to unshare a folder on which it has acted."""
 

@@ -9,6 +9,7 @@ from collections import defaultdict
 from collections.abc import AsyncIterator, Callable, Collection
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import asynccontextmanager
+from pathlib import Path
 from typing import Final, NoReturn, Self
 from weakref import WeakSet
 
@@ -29,6 +30,7 @@ from crdt.store.programs import (
 from daemon.access.browsers import Browsers, SignedIn
 from daemon.access.phones import Phones
 from daemon.access.programs import Programs
+from daemon.access.session_file import write_session_file
 from daemon.access.tickets import AccessTickets
 from daemon.core.writer.owner import Owner
 
@@ -54,6 +56,8 @@ class Access(msgspec.Struct):
     """Opens a reader of the graph for a program."""
     tickets: AccessTickets
     phones: Phones
+    session_file: Path | None = None
+    """The copy of the sessions for a locked daemon; None in a shared space."""
     threads: ThreadPoolExecutor = msgspec.field(
         default_factory=lambda: ThreadPoolExecutor(1, "programs")
     )
@@ -188,6 +192,8 @@ class Access(msgspec.Struct):
             self.phones.store_anew()
             self.programs.store_anew(uses)
             raise
+        if sessions is not None and (path := self.session_file) is not None:
+            await owner.run(lambda _: write_session_file(path, sessions))
 
     async def _keep(self) -> None:
         while True:

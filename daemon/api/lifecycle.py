@@ -52,10 +52,11 @@ class PassphraseContent(Confidential, Request, frozen=True):
     passphrase: str
 
 
-class PassphraseChange(PassphraseContent, frozen=True):
-    """The present passphrase of the home, and the one that replaces it."""
+class PassphraseChange(Confidential, Request, frozen=True):
+    """The home's new passphrase, and its present one if it has one."""
 
     new: str
+    passphrase: str = ""
 
 
 class ResetContent(Confidential, Request, frozen=True):
@@ -135,18 +136,20 @@ async def post_reset(call: Call, body: ResetContent) -> web.Response:
     return web.Response(status=HTTPStatus.NO_CONTENT)
 
 
-@route("PUT /v1/passphrase", "Change the passphrase of the home", {204: None})
+@route("PUT /v1/passphrase", "Set or change the passphrase of the home", {204: None})
 async def put_passphrase(call: Call, body: PassphraseChange) -> web.Response:
-    """Replace the passphrase, if the present one is right. Guesses are limited."""
-    _check_browser(call)
+    """Set a passphrase; a present one must be right. Guesses are limited."""
+    _check_may_manage(call)
     service = call.service.personal or call.service
-    if service.key_source != "passphrase":
+    if not service.has_open_store or service.key_source == "systemd-credential":
         raise ConflictError(_NO_PASSPHRASE)
     _count_guess(call)
     key = await key_by_passphrase(service.home, body.passphrase)
     await asyncio.to_thread(
         set_passphrase, service.home, key, lambda: body.new, secrets.token_bytes
     )
+    for each in service.covered_spaces():
+        each.key_source = "passphrase"
     return web.Response(status=HTTPStatus.NO_CONTENT)
 
 

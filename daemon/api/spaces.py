@@ -26,6 +26,7 @@ from daemon.spaces import members
 from daemon.spaces.choices import choose_to_follow, leave_space
 from daemon.spaces.following import wants_to_follow
 from daemon.spaces.founding import add_own_relays, found_shared_space
+from daemon.spaces.installing import is_stuck_as_reader
 from daemon.spaces.invitations import SpaceInvitations
 from daemon.spaces.open_space import own_member
 from daemon.spaces.roles import change_role
@@ -454,6 +455,8 @@ def _count_notes(service: Service) -> int:
 
 def _own_role(service: Service) -> str | None:
     own = service.mesh.view.member(service.identity.device)
+    if own is not None and own.is_removed and is_stuck_as_reader(service):
+        return "reader"
     return None if own is None else "removed" if own.is_removed else own.role.value
 
 

@@ -10,6 +10,7 @@ import msgspec
 
 from crdt.read_model.graph_view import GraphView
 from crdt.read_model.origins import read_files
+from crdt.read_model.text_search.names import labelled_below
 from daemon.core.date_formats import ISO_DAY, DateLocale, formatted
 from daemon.formats.markdown.note_names import folded
 from daemon.formats.markdown.notes import SUFFIX
@@ -87,6 +88,9 @@ def find_templates(graph: GraphView) -> Templates:
         for path, key in graph.read_store(partial(read_files, prefix=f"{source}/"))
         if (name := template_name(path.partition("/")[2], settings.templates))
     ]
+    if not vaults:  # without folders, a note's name can still begin with one
+        notes = graph.read_store(partial(labelled_below, folder=USUAL_FOLDER))
+        found = [(each.label.partition("/")[2], str(each.key)) for each in notes]
     telling = (
         each
         for each in vaults.values()

@@ -10,7 +10,7 @@ from crdt.keys.crypto import person_keys
 from crdt.keys.phrase import parse_phrase
 from crdt.roster.member_requests import retirement
 from daemon.spaces.following import expelled_devices
-from daemon.spaces.installing import install_device
+from daemon.spaces.installing import install_device, is_stuck_as_reader
 from daemon.spaces.open_space import RunningSpace, ask_admins, is_admitted, wait_while
 from daemon.spaces.person import PersonSpaces
 from daemon.spaces.records import device_field
@@ -45,6 +45,8 @@ async def choose_to_follow(
     if successor is None and not person.others(space_id, "joined"):
         raise ConflictError(NO_DEVICE_LEFT)
     if held is not None and discards:
+        if space is not None and is_stuck_as_reader(space):
+            local.discarded = {*local.paths}
         await person.spaces.delete(held)
         local.paths.clear()
     if successor is not None:

@@ -16,6 +16,7 @@ from crdt.keys.identity import Identity
 from crdt.replica.replica import Replica
 from crdt.replica.restore import replace_device
 from crdt.roster.escrow import SpaceAccess
+from crdt.roster.member_requests import next_identity
 from crdt.roster.membership import Membership
 from crdt.roster.statement import decode_statement
 from crdt.roster.statement_kinds import Role
@@ -30,8 +31,9 @@ from fractality_client.messages import Message
 
 _UNSENT: Final = Message(
     "space.reader_unsent",
-    "This device has changes that it may no longer send. Export what you need, then"
-    " discard them: 'fractality space follow SPACE --force'.",
+    "You were made a reader before your last changes arrived, so this device may no"
+    " longer send them. Export what you need, then discard them: 'fractality space"
+    " follow SPACE --force'.",
 )
 
 
@@ -50,6 +52,15 @@ def has_unaccepted(replica: Replica) -> bool:
         return False
     is_ahead = replica.vector.get(own.device, 0) > (own.accepted_through or 0)
     return is_ahead or replica.seal_due_ms is not None
+
+
+def is_stuck_as_reader(space: RunningSpace) -> bool:
+    """Whether unsent changes keep this device from taking its new role of a reader."""
+    view, device = space.mesh.view, space.identity.device
+    old, new = view.member(device), view.member(next_identity(space.identity).device)
+    if not (old and new and view.member_devices.is_replaced(device)) or new.may_write:
+        return False
+    return view.holding.vector.get(device, 0) > (old.accepted_through or 0)
 
 
 async def check_role_fits(space: RunningSpace, role: Role) -> None:

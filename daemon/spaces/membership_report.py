@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from typing import Final
 
 from daemon.spaces.following import expelled_devices, wants_to_follow
+from daemon.spaces.installing import is_stuck_as_reader
 from daemon.spaces.open_space import RunningSpace, is_admitted
 from daemon.spaces.person import PersonSpaces
 from daemon.spaces.recovering import refusing_relays
@@ -86,7 +87,8 @@ def _of_open(person: PersonSpaces, space: RunningSpace) -> Iterator[Attention]:
         )
         return
     if not is_admitted(space):
-        yield Attention("problem", "space", "", _REMOVED, _REMOVED_FIX)
+        if not is_stuck_as_reader(space):  # that has an entry of its own
+            yield Attention("problem", "space", "", _REMOVED, _REMOVED_FIX)
         return
     if refusing_relays(space):
         yield Attention("problem", "space", "", _REFUSED, _REMOVED_FIX)

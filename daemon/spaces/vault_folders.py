@@ -302,6 +302,7 @@ class VaultFolders:
         )
         local.paths[record.source] = record.path
         local.placed.add(record.source)
+        local.discarded.discard(record.source)
         self._just_placed.add(_place_in(record))
         return None
 
@@ -343,8 +344,10 @@ class VaultFolders:
         files: Mapping[str, FileMark],
     ) -> bool:
         """Whether an existing marked folder may be synced: it is the backup's original,
-        or adds nothing to the space.
+        or adds nothing to the space. A new reader's edits stay in its files.
         """
+        if record.source in self._person.state.of(space.space).discarded:
+            return True
         folders = space.notes_folders
         if str(path) in folders.paths:
             known = await folders.marker_stamp(str(path))

@@ -25,6 +25,7 @@ from crdt.errors import ConflictError, DamagedError, FractalityError
 from crdt.store.key_sources import KeySource, StoreKey
 from daemon.access.access import access_without_store
 from daemon.access.browsers import FIRST_CODE_MS, Browsers
+from daemon.access.session_file import read_session_file
 from daemon.api.page import SITE
 from daemon.api.routes import ROUTES_WHILE_LOCKED, ROUTES_WITHOUT_DEVICE
 from daemon.api.server import ApiServer
@@ -33,6 +34,7 @@ from daemon.core.event_loop import run_measured
 from daemon.core.home.config import Config, load_config
 from daemon.core.home.home import (
     OPEN_NAME,
+    SESSIONS_NAME,
     RunRecord,
     home_token_check,
     make_private,
@@ -193,9 +195,13 @@ async def unlock_in_browser(
     """Serve the unlock screen until it ends. The caller holds the home's lock."""
     served = _served(home, config)
     served.unlocking = unlocking = Unlocking(home, source)
+    earlier = read_session_file(home / SESSIONS_NAME)
+    served.access.browsers = browsers = Browsers(earlier, os.urandom)
     notify(os.environ, status(LOCKED))
     ending, listening = await _serve(served, config)
-    return FirstStart(ending, listening, served.access.browsers, unlocking.key)
+    for each in earlier:  # the store says whether they still count
+        browsers.end(each.id)
+    return FirstStart(ending, listening, browsers, unlocking.key)
 
 
 async def _serve(

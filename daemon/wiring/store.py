@@ -26,6 +26,7 @@ from daemon.access.browsers import Browsers
 from daemon.api.service import Service
 from daemon.core.clocks import Clocks
 from daemon.core.home.config import Config
+from daemon.core.home.home import SESSIONS_NAME
 from daemon.core.home.ports import KeptPorts
 from daemon.core.home.setup import Secrets, load_secrets
 from daemon.core.metrics import Metrics
@@ -172,6 +173,8 @@ async def open_api_access(store: OpenStore) -> Access:
     await store.parts.enter_async_context(access.keeping())
     if store.personal is not None:  # tickets end with the browser that got them
         access.tickets = store.personal.access.tickets
+    else:
+        access.session_file = store.home / SESSIONS_NAME
     # An open tab has sent its token to the program that has the former port.
     access.end_browsers_before(KeptPorts.of(store.home).moved_ms)
     if store.browsers is not None:

@@ -12,17 +12,11 @@ from tests.support.daemons.browser import (
     open_view,
 )
 from tests.support.daemons.daemons import wait_until
-from tests.support.daemons.first_runs import beginning
+from tests.support.daemons.first_runs import beginning, confirm_phrase
 
 
 def words_of(daemon):
     return daemon.api.request("POST", "/v1/recovery-phrase/show").document["words"]
-
-
-def confirm_phrase(daemon):
-    shown = daemon.api.request("POST", "/v1/recovery-phrase/show").document
-    answers = [shown["words"][number - 1] for number in shown["asked"]]
-    daemon.api.request("POST", "/v1/recovery-phrase/confirm", {"answers": answers})
 
 
 def test_everything_comes_back_in_the_browser(browser, tmp_path):

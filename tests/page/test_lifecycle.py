@@ -13,7 +13,7 @@ from tests.support.daemons.browser import (
     open_settings,
     signed_in,
 )
-from tests.support.daemons.daemons import serving
+from tests.support.daemons.daemons import make_home, serving
 from tests.support.daemons.desktops import PASSPHRASE, desktop_in
 from tests.support.daemons.spaces import new_space
 from tests.support.replicas.moved_vaults import save_files
@@ -65,6 +65,37 @@ def test_from_the_welcome_screen_to_quitting_and_unlocking(browser, tmp_path):
             keep_picture(page, "general")
             page.get_by_label("Starten, wenn").uncheck()
             assert wait_until(lambda: not desktop.autostart.exists(), 30)
+
+
+def test_an_open_tab_sets_a_first_passphrase_and_unlocks(browser, tmp_path):
+    """It needs no new sign-in after the restart, also not if it is reloaded."""
+    with desktop_in(tmp_path) as desktop, browser.new_context() as context:
+        make_home(desktop.home)
+        page = context.new_page()
+        desktop.click()
+        page.goto(desktop.opened()[-1])
+        desktop.variables["FRACTALITY_PORT"] = str(desktop.api.port)
+        open_settings(page, "General")
+        page.get_by_role("button", name="Set a passphrase").click()
+        page.get_by_label("New passphrase").fill(PASSPHRASE)
+        page.get_by_label("Type it again").fill(PASSPHRASE)
+        page.keyboard.press("Enter")
+        expect(page.get_by_role("button", name="Change passphrase")).to_be_visible()
+        assert not (desktop.home / "store.key").exists()
+
+        for is_reloaded in (False, True):
+            page.get_by_role("button", name="Quit").click()
+            page.get_by_role("dialog").get_by_role("button", name="Quit").click()
+            assert wait_until(lambda: not supervisor_pid(desktop.home), 60)
+            desktop.click()
+            if is_reloaded:
+                page.reload()
+            locked = page.get_by_role("dialog", name="Fractality is locked")
+            locked.get_by_label("Passphrase").fill(PASSPHRASE)
+            keep_picture(page, "locked-tab")
+            page.keyboard.press("Enter")
+            expect(locked).to_have_count(0)
+            expect(page.get_by_role("button", name="Change passphrase")).to_be_visible()
 
 
 def test_the_phrase_replaces_a_forgotten_passphrase(browser, tmp_path):

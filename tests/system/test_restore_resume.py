@@ -1,6 +1,7 @@
 """One request resumes all that a restore has paused."""
 
 import shutil
+from functools import partial
 
 import pytest
 
@@ -182,6 +183,22 @@ def test_what_the_person_had_paused_stays_paused(house, lost):
     assert [len(each.get("/v1/status")["paused"]) for each in apis(new)] == [0, 1]
     run(new, "folder", "resume", vault(lost))
     check_whole(new, lost)
+
+
+def test_a_restored_device_enrols_only_when_it_is_resumed(house):
+    """Until then, the other computer does not count it."""
+    lost = house.first("ada")
+    desk = house.further(lost, "desk")
+    wait_calm(lost, desk)
+    new = restored(house, lost)
+    listed = partial(desk.api.get, "/v1/devices")
+
+    run(new, "peers", "--add", f"127.0.0.1:{peer_port(desk)}")
+
+    assert not any(each["online"] for each in new.api.space()["devices"])
+    assert len(listed()["items"]) == 2
+    resume(new)
+    wait_until(lambda: len(listed()["items"]) == 3)
 
 
 def test_a_restore_does_not_repeat_a_deletion_that_was_undone(house):

@@ -8,11 +8,13 @@ from tests.support.daemons.device_groups import start
 from tests.support.daemons.households import (
     attention,
     codes,
+    files_of,
     household,
     join_with_folder,
     role_in,
     run,
     save,
+    share,
     wait_calm,
     wait_node,
     wait_role,
@@ -206,6 +208,32 @@ def test_roles_change_in_place(house):
     run(bob, "space", "follow", "family", "--force")
     wait_calm(ada, bob)
     assert (role_in(bob, space), device_counts(ada, space)["Bob"]) == ("reader", 1)
+
+
+def test_a_writer_who_became_a_reader_keeps_his_edits_and_his_folder(house):
+    """He is not told that he was removed."""
+    ada, bob = house.first("ada"), house.first("bob")
+    save(ada, {"family/List.md": "milk\n", "family/Plan.md": "roof\n"})
+    house.keep_vaults(ada, bob)
+    space = share(ada)
+    join_with_folder(ada, space, bob)
+    wait_calm(ada, bob)
+    ada.stop()
+    save(bob, {"family/List.md": "milk\neggs\n"})
+    wait_until(lambda: b"eggs" in in_space(bob, space).export())
+    bob.stop()
+    run(start(ada), "space", "role", "family", "Bob", "reader")
+    start(bob)
+    wait_until(lambda: "space.reader_unsent" in codes(bob))
+    assert role_in(bob, space) == "reader"
+    assert not [each for each in codes(bob) if "removed" in each]
+
+    run(bob, "space", "follow", "family", "--force")
+    save(ada, {"family/Plan.md": "roof\nwall\n"})
+
+    wait_until(lambda: files_of(bob).get("family/Plan.md") == "roof\nwall\n")
+    assert "milk\neggs\n" in files_of(bob).values()
+    assert files_of(ada)["family/List.md"] == "milk\n"
 
 
 def test_a_member_hears_of_a_role_and_a_removal_through_the_relay(house):

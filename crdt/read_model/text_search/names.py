@@ -43,6 +43,12 @@ def labelled_like(
     return _labelled(connection, name, "true" if with_files else _HAS_NO_FILE)
 
 
+def labelled_below(connection: apsw.Connection, folder: str) -> list[Node]:
+    """Return the nodes without a file whose labels begin with a folder and a slash."""
+    found = labelled_like(connection, folder, with_files=False)
+    return [e for e in found if e.label.casefold().startswith(f"{folder.casefold()}/")]
+
+
 def labels_with_links(connection: apsw.Connection, name: str) -> list[Node]:
     """Return the nodes whose labels contain a link, and all words of a name."""
     if not _may_have(connection, _WITH_LINK, name):

@@ -9,6 +9,7 @@ config.toml            settings that the person may write
 token                  gives programs access to the API, mode 0600
 ports.json             the ports that were taken in place of the default ones
 run.json               port and process of the running daemon
+sessions.json          hashes of the browsers' tokens, for a locked daemon
 open.html              leads a browser to the page, with a code that works once
 programs               the tokens of programs, one file for each, mode 0600
 .gitignore             keeps the home out of any git repository around it
@@ -55,6 +56,7 @@ from fractality_client.messages import Message
 CONFIG_NAME: Final = "config.toml"
 TOKEN_NAME: Final = "token"  # noqa: S105  # the name of its file
 RUN_NAME: Final = "run.json"
+SESSIONS_NAME: Final = "sessions.json"
 OPEN_NAME: Final = "open.html"
 PROGRAMS_NAME: Final = "programs"
 LOCK_NAME: Final = "lock"

@@ -378,6 +378,8 @@ class Mesh(RunningPart):
     def _tell_pause(self) -> None:
         """Pause the listeners, such as circles, also while this device is removed."""
         self._was_removed = self.view.this_device.is_removed
+        # A connection would enrol a restored device, which is to change nothing yet.
+        self.connections.pause(is_paused=self.view.is_paused_by_restore)
         for each in self._listeners:
             each.pause(is_paused=self.view.is_paused or self._was_removed)
 

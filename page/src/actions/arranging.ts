@@ -36,7 +36,7 @@ export type Arranging =
     }
   | ({ what: "post" } & PostRequest)
   | { what: "share"; path: string }
-  | { what: "invitation"; text: string }
+  | { what: "invitation"; text: string; address: string }
   | { what: "space"; items: readonly Arranged[]; folder: Arranged }
   | { what: "rename"; item: Arranged }
   /** Without a folder, the person chooses one first. */
@@ -69,8 +69,8 @@ export function askForNote(space: SpaceId): void {
 }
 
 /** Opens the field that takes any invitation. */
-export function askForInvitation(text = ""): void {
-  arranging.value = { what: "invitation", text };
+export function askForInvitation(text = "", address = ""): void {
+  arranging.value = { what: "invitation", text, address };
 }
 
 export function askForFolder(): void {

@@ -30,16 +30,22 @@ interface MovedNote {
   key: string;
 }
 
-const moving = signal<VaultNode | null>(null);
+const moving = signal<{ node: VaultNode; first?: SpaceId } | null>(null);
 const moved = signal<MovedNote | null>(null);
 
 /** Returns the command that moves a note, if there is a space that can take it. */
 export function moveCommands(node: VaultNode) {
   const run = () => {
-    moving.value = node;
+    moving.value = { node };
   };
   const isOffered = abilities.canAdminister && canEdit(node.space) && targets(node).length > 0;
   return isOffered ? [{ name: words.move.command, run }] : [];
+}
+
+/** Asks whether to move a note into the space `to`. */
+export async function askToMoveNote(note: NodeRef, to: SpaceId): Promise<void> {
+  const node = await ask("GET /v1/nodes/{key}", located(note));
+  moving.value = { node: { ...node, space: note.space }, first: to };
 }
 
 function targets({ space }: NodeRef): Space[] {
@@ -50,12 +56,13 @@ export function MoveDialog() {
   if (moved.value !== null) {
     return <Original {...moved.value} />;
   }
-  return moving.value && <Target node={moving.value} />;
+  return moving.value && <Target {...moving.value} />;
 }
 
-function Target({ node }: { node: VaultNode }) {
+function Target({ node, first }: { node: VaultNode; first?: SpaceId }) {
   const all = targets(node);
-  const [chosen, setChosen] = useState(all.length === 1 ? all[0]?.id : undefined);
+  const proposed = all.find((each) => all.length === 1 || idOf(each) === first);
+  const [chosen, setChosen] = useState(proposed?.id);
   const to = all.find(({ id }) => id === chosen);
   useEffect(() => void readSpaces(), []); // the readers must be up to date
   const files = useReading(`${node.key} ${chosen}`, async () => {

@@ -28,3 +28,9 @@ test("an answer without its last line is not taken for a success", () => {
   });
   assert.throws(() => refusalIn(refused));
 });
+
+test("two words are no tag, but those of any script are", () => {
+  assert.equal(tagging(["roof"], "two words"), null);
+  assert.equal(tagging(["roof"], "a,b"), null);
+  assert.notEqual(tagging(["roof"], "größe/水_1-a"), null);
+});

@@ -52,7 +52,7 @@ export function tagCalled(text: string): string {
 /** Returns the commands that tag thoughts, or null if a text is no tag. */
 export function tagging(keys: readonly string[], text: string): Command[] | null {
   const tag = tagCalled(text);
-  if (/^\d*$/.test(tag)) {
+  if (/^\d*$|[\s!-,.:-@[-^`{-~]/.test(tag)) {
     return null;
   }
   const parts = tag.split("/");

@@ -55,6 +55,9 @@ export class Problem extends Error {
 /** Whether the daemon answered the last request. On a phone: whether there is a link. */
 export const isReachable = signal(true);
 
+/** Whether the daemon waits for its passphrase. */
+export const isLocked = signal(false);
+
 /** Notes whether an answer came. A phone has answers without a link, too. */
 export function noteAnswer(hasCome: boolean): void {
   if (!abilities.canWorkOffline) {
@@ -99,11 +102,13 @@ export async function send<R extends Route>(route: R, given: Given<R>): Promise<
   }
   if (!response.ok) {
     const problem = await busyUntil(problemOf(response));
+    isLocked.value ||= problem.code === "setup.locked";
     if (problem.code === "phrase.unconfirmed" && (await askForPhrase())) {
       return send(route, given);
     }
     throw problem;
   }
+  isLocked.value &&= route === "GET /v1/setup"; // that is answered while it is locked, too
   return response;
 }
 

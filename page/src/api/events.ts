@@ -3,7 +3,7 @@
 // A browser opens at most six connections to one server, so only one tab reads the
 // stream; it tells the others. When it is closed, another tab goes on.
 
-import { noteAnswer, send } from "./client.ts";
+import { isLocked, noteAnswer, send } from "./client.ts";
 import { type DaemonEvent, eventsOf } from "./event_stream.ts";
 import { paced } from "./pace.ts";
 import { session } from "./session.ts";
@@ -75,6 +75,7 @@ async function readStreams(tell: (event: DaemonEvent) => void): Promise<void> {
 /** Tells this tab of an event. */
 export function deliver(event: DaemonEvent): void {
   noteAnswer(true); // also in a tab that has only heard of it
+  isLocked.value = false;
   for (const listener of listeners) {
     listener(event);
   }

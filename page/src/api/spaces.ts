@@ -23,6 +23,11 @@ export const sharedFolders = signal<readonly SharedVaultFolder[]>([]);
 export const listProblem = signal<Problem | null>(null);
 
 export const hasShared = computed(() => spaces.value?.some(({ personal }) => !personal) ?? false);
+
+/** Whether other people have some of the notes. */
+export const isSharing = computed(() =>
+  openSpaces.value.some((each) => !each.personal && each.members.some(({ is_me }) => !is_me)),
+);
 export const openSpaces = computed(() => spaces.value?.filter(({ closed }) => !closed) ?? []);
 /** The ids of the open spaces. The personal one is known before the daemon has answered. */
 export const vaultSpaces = computed(() => [

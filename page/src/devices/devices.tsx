@@ -12,7 +12,7 @@ import { useVault, inVault } from "../api/whole_vault.ts";
 import { texts } from "../texts/texts.ts";
 import { Attention } from "./attention.tsx";
 import { Browsers } from "./browsers.tsx";
-import { openSpaces } from "../api/spaces.ts";
+import { isSharing } from "../api/spaces.ts";
 import { Deletions } from "./deletions.tsx";
 import { DeviceCard } from "./device_card.tsx";
 import { Invitation } from "./invitation.tsx";
@@ -32,8 +32,7 @@ export function Devices({ space }: ScreenProps) {
   const members = value.items.filter((each) => each.is_this || !each.is_removed);
   const devices = members.filter((each) => !isRelay(each));
   const unsynced = status.value.unsynced_spaces;
-  const isSharing = space === null && openSpaces.value.some((each) => !each.personal && each.members.some(({ is_me }) => !is_me));
-  const news = newsOf(members, texts, unsynced.map(spaceName), isSharing);
+  const news = newsOf(members, texts, unsynced.map(spaceName), space === null && isSharing.value);
   const held = deletions.value ?? [];
   const isEmpty = members.length === 1 && status.value.spaces[0]?.nodes === 0;
   const isRemoved = members.some((each) => each.is_this && each.is_removed);

@@ -65,7 +65,7 @@ export function Way({ title, more, action, canBegin = true, onBegin, onBack, chi
     }
   };
   return (
-    <form class="way" onSubmit={begin}>
+    <form class="way" onSubmit={begin} onInput={() => setProblem(null)}>
       <Headline more={more}>{title}</Headline>
       <fieldset disabled={isBusy}>
         {children}

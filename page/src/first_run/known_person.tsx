@@ -3,10 +3,11 @@
 import { useState } from "preact/hooks";
 import { askForInvitation } from "../actions/arranging.ts";
 import { PastedFacts, usePasted } from "../actions/internet.tsx";
-import { ask } from "../api/client.ts";
+import { ask, type Problem } from "../api/client.ts";
 import { Field, Labelled } from "../shell/field.tsx";
+import { typedPath } from "../shell/typed_path.ts";
 import { texts } from "../texts/texts.ts";
-import { Way, WordsField } from "./form.tsx";
+import { type DeviceContent, Way, WordsField } from "./form.tsx";
 import { restored } from "../api/setup.ts";
 import { WORD_COUNT, wordsIn } from "./words.ts";
 
@@ -24,17 +25,19 @@ export function WithDevice({ onBack, title, more }: KnownProps & { title?: strin
   const pasted = usePasted(code);
   const isForPerson = pasted.value?.kind === "space" || pasted.value?.kind === "circle";
   const [endpoint, setEndpoint] = useState("");
+  const asNewPerson = (wishes: DeviceContent) => ask("POST /v1/setup/start", { body: wishes }).then(() => askForInvitation(code, endpoint));
+  // Only the inviter knows what a short code is for.
+  const asOwnDevice = (wishes: DeviceContent) =>
+    ask("POST /v1/setup/join", { body: { ...wishes, code, ...(endpoint.trim() ? { endpoint: endpoint.trim() } : {}) } }).catch((refusal: Problem) =>
+      refusal.code === "pairing.shared_code" ? asNewPerson(wishes) : Promise.reject(refusal),
+    );
   return (
     <Way
       title={title ?? texts.firstRun.withDevice}
       more={more ?? texts.firstRun.withDeviceHow}
       action={texts.firstRun.join}
       canBegin={code.trim() !== ""}
-      onBegin={(wishes) =>
-        isForPerson
-          ? ask("POST /v1/setup/start", { body: wishes }).then(() => askForInvitation(code))
-          : ask("POST /v1/setup/join", { body: { ...wishes, code, ...(endpoint.trim() ? { endpoint: endpoint.trim() } : {}) } })
-      }
+      onBegin={(wishes) => (isForPerson ? asNewPerson(wishes) : asOwnDevice(wishes))}
       onBack={onBack}
     >
       <Field name={texts.firstRun.code} hint={texts.firstRun.codeLike} value={code} onText={setCode} />
@@ -59,7 +62,7 @@ export function WithBackup({ onBack }: KnownProps) {
         if (path.trim() === "") {
           await ask("PUT /v1/setup/backup", { body: file as File });
         }
-        const body = { ...wishes, file: path.trim() || null, words: wordsIn(words).join(" ") };
+        const body = { ...wishes, file: typedPath(path) || null, words: wordsIn(words).join(" ") };
         restored.value = (await ask("POST /v1/setup/restore", { body })).attachments ?? null;
       }}
       onBack={onBack}
@@ -87,7 +90,7 @@ export function WithWords({ onBack }: KnownProps) {
       canBegin={place.trim() !== "" && wordsIn(words).length === WORD_COUNT}
       onBegin={(wishes) =>
         ask("POST /v1/setup/recover", {
-          body: { ...wishes, place: place.trim(), words: wordsIn(words).join(" ") },
+          body: { ...wishes, place: typedPath(place), words: wordsIn(words).join(" ") },
         })
       }
       onBack={onBack}

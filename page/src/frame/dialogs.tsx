@@ -37,7 +37,7 @@ export function ArrangingDialog() {
     return <PostNotes {...asked} onClose={close} />;
   }
   if (asked.what === "invitation") {
-    return <PasteInvitation key={asked.text} text={asked.text} onClose={close} />;
+    return <PasteInvitation key={asked.text} {...asked} onClose={close} />;
   }
   if (asked.what === "share") {
     return <ShareFolder path={asked.path} onClose={close} />;

@@ -6,7 +6,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { arranging } from "../actions/arranging.ts";
 import { erasing } from "../actions/erasing.ts";
 import { abilities } from "../api/abilities.ts";
-import type { Problem } from "../api/client.ts";
+import { isLocked, type Problem } from "../api/client.ts";
 import { phone } from "../api/companion.ts";
 import { phraseRequest } from "../api/phrase_request.ts";
 import { session } from "../api/session.ts";
@@ -50,6 +50,7 @@ const FIRST_RUN: Screen = {
   load: async () => (await import("../first_run/first_run.tsx")).FirstRun,
 };
 
+const Locked = onDemand(async () => (await import("../first_run/locked.tsx")).Locked);
 const Graph = onDemand(async () => (await import("../land/graph.tsx")).Graph);
 
 export function Frame() {
@@ -57,7 +58,12 @@ export function Frame() {
     return phone ? <phone.Pairing /> : <SignIn />;
   }
   if (isReady.value) {
-    return <InSpace />;
+    return (
+      <>
+        <InSpace />
+        {isLocked.value && <Locked />}
+      </>
+    );
   }
   return setup.value && <Opened screen={FIRST_RUN} space={null} names={[]} />; // it is known in a moment
 }

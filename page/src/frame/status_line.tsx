@@ -1,9 +1,10 @@
 // The foot of the sidebar: reminders, and on how many devices everything is safe.
 
 import { abilities } from "../api/abilities.ts";
-import { isReachable } from "../api/client.ts";
+import { isLocked, isReachable } from "../api/client.ts";
 import { askForPhrase, isPhraseConfirmed } from "../api/phrase_request.ts";
 import type { AttentionDocument, Status } from "../api/schema.ts";
+import { isSharing } from "../api/spaces.ts";
 import { hasUnsyncedFiles } from "../api/standing_files.ts";
 import { stopsSync, useAttention, useSyncStatus } from "../api/sync_status.ts";
 import { addressTo, type VaultPlace } from "../shell/route.ts";
@@ -77,6 +78,9 @@ function doubtOf(attention: readonly AttentionDocument[]): string | null {
   if (abilities.outbox?.isOnlyHere()) {
     return abilities.outbox.onlyHereText;
   }
+  if (isLocked.value) {
+    return texts.lifecycle.locked;
+  }
   if (!isReachable.value) {
     return texts.shell.noAnswer;
   }
@@ -99,7 +103,7 @@ export function safety({ spaces, unsynced_spaces: unsynced = [] }: Status): stri
     return texts.shell.hereAndRelay;
   }
   if (count === 1) {
-    return texts.shell.onlyHere;
+    return isSharing.value ? texts.shell.privateOnlyHere : texts.shell.onlyHere;
   }
   return safe === count ? texts.shell.safeOn(count) : texts.shell.safeOnSome(safe, count);
 }

@@ -7,6 +7,7 @@ import { isComposing } from "../shell/composing.ts";
 import { Dialog } from "../shell/dialogs.tsx";
 import { PRIVATE } from "../shell/field.tsx";
 import { Button, ErrorLine } from "../shell/pieces.tsx";
+import { typedPath } from "../shell/typed_path.ts";
 import { texts } from "../texts/texts.ts";
 import { browse } from "./texts.ts";
 
@@ -27,11 +28,6 @@ interface BrowseProps {
 }
 
 export const nameOnDisk = (path: string) => path.replace(/^.*[/\\]/, "");
-
-/** Windows copies a path with quotation marks. */
-function unquoted(path: string): string {
-  return path.replace(/^"(.*)"$/, "$1");
-}
 
 export function Browse({ kind = "quiet", startsOpen = false, ...given }: BrowseProps) {
   const [isOpen, setOpen] = useState(startsOpen);
@@ -80,12 +76,12 @@ export function Directories({
     }
   }, [listing?.directory.path]);
   const choose = async () => {
-    await onChoose(unquoted(text.trim()));
+    await onChoose(typedPath(text));
     onClose();
   };
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === "Enter" && !isComposing(event)) {
-      setPath(unquoted(text.trim()));
+      setPath(typedPath(text));
     }
   };
   return (

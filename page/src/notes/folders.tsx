@@ -119,7 +119,7 @@ function Folder({ space, folder, onChange }: { space: SpaceId; folder: NotesFold
           <Button kind="main" onClick={() => resume(false)}>
             {words.folders.restore}
           </Button>
-          <Button onClick={() => resume(true)}>{words.folders.deleted}</Button>
+          <Button onClick={() => resume(true)}>{folder.messages?.cause?.code === "notes_folder.thoughts_deleted" ? words.folders.deleteHere : words.folders.deleted}</Button>
         </div>
       )}
       {hasErased && (

@@ -8,6 +8,8 @@ import { tell, attempt } from "../shell/notice.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { goIn } from "../shell/route.ts";
 import { texts } from "../texts/texts.ts";
+import { hasTree } from "../shell/beside.ts";
+import { reveal } from "../tree/state.ts";
 import { type Report, begin, importChosen, reports } from "./importing.ts";
 import { Reasons } from "./reasons.tsx";
 import { words } from "./texts.ts";
@@ -61,9 +63,14 @@ function Outcome({ report }: { report: Report }) {
   const { space, parcel, effects, applied, skipped, remarks, failures, vanished, choice, source, step } = report;
   const told = Object.entries(words.import.effects).flatMap(([name, say]) => (effects[name] ? say(effects[name]) : []));
   const undo = async () => {
-    await ask("POST /v1/undo", { space, body: { step: step ?? 0 } });
+    await ask("POST /v1/undo", { space, body: { step: step ?? 0, selective: true } });
     reports.value = reports.value.filter((each) => each !== report);
     tell(texts.undo.done);
+  };
+  const show = () => {
+    goIn(space, "home");
+    reveal(`${source}/`, space); // old notes are not among the recent ones
+    hasTree.value = true;
   };
   if (choice) {
     return <WhichSource choice={choice} onChoose={(chosen) => begin(space, parcel, false, chosen)} />;
@@ -82,7 +89,7 @@ function Outcome({ report }: { report: Report }) {
       {vanished && <p class="device-behind">{words.import.vanished(vanished.gone, vanished.known)}</p>}
       <div class="notes-ways">
         {vanished && <Button onClick={() => begin(space, parcel, true, source)}>{words.import.delete}</Button>}
-        {step !== null && <Button onClick={() => goIn(space, "home")}>{words.import.show}</Button>}
+        {step !== null && <Button onClick={show}>{words.import.show}</Button>}
         {step !== null && <Button onClick={undo}>{texts.common.undo}</Button>}
       </div>
     </>

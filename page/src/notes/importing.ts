@@ -177,7 +177,7 @@ function upload(address: string, body: Blob, onSent: (share: number) => void): P
 /** Reads the lines that `docs/reference/api.md` describes. */
 function reportOf(answer: string): Partial<Report> {
   const lines = answer.trim().split("\n").map((line) => JSON.parse(line));
-  const { done, applied, effects = {}, unchanged = 0, vanished = null } = lines.at(-1);
+  const { done, applied, effects = {}, unchanged = 0, vanished = null, source } = lines.at(-1);
   if (done === undefined) {
     throw new Problem(words.import.broken, 503);
   }
@@ -189,6 +189,7 @@ function reportOf(answer: string): Partial<Report> {
     applied,
     effects: { ...effects, unchanged },
     vanished,
+    ...(source && { source }),
     remarks: lines.flatMap((line) => (line.remark ? messageOf(line, "remark") : [])),
     failures: lines.flatMap(({ item, problem }) => (problem ? `${item}: ${problemText(problem)}` : [])),
   };

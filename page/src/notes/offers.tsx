@@ -27,7 +27,7 @@ export function FolderOffers({
     type.startsWith("peer."),
   ).value;
   return spaces
-    .filter((space) => space !== null || (devices?.items.length ?? 0) > 1)
+    .filter((space) => space !== null || !canDecline || (devices?.items.length ?? 0) > 1)
     .map((space) => <Offers key={space} space={space} canDecline={canDecline} />);
 }
 

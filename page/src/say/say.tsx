@@ -43,6 +43,7 @@ const ALL = "all";
 /** Ids of the choices that are no hits. */
 const MORE = "say-more";
 const NEW = "say-new";
+const OPERATOR = /(?:^|[\s(-])(?:tag|path|file|content|line|block|section|task(?:-\w+)?|(?:match|ignore)-case):\S/;
 
 /** Its names are none, or `all` with the words, a tag, a folder and a number of days. */
 export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""] }: Pick<ScreenProps, "names">) {
@@ -69,8 +70,9 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
   const first = abilities.hasQuickCapture && mayKeep && shown.words !== words ? NEW : firstChoice(shown, isAll); // a phone waits for no hits
   // Several lines or a link are a note that somebody writes, and so is what is typed on a phone.
   const isSearch = !mayKeep || !(abilities.hasQuickCapture || /\n|\[\[/.test(words));
+  const isQuery = isSearch && OPERATOR.test(words); // Enter must not make a note of it
   const fallback = isSearch && (first ?? NEW) === NEW ? fallbackHit(shown) : undefined;
-  const best = fallback ? idOfHit(fallback) : first;
+  const best = fallback ? idOfHit(fallback) : isQuery && first === NEW ? undefined : first;
   const recent = useRecent();
   const recentIds = isEmpty && !isAll ? recent.map((node) => idOfHit({ node })) : [];
   const offered = isEmpty ? recentIds : choices;
@@ -131,7 +133,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
       open(hit.node, placeOfHit(hit, found.words)[2]);
     } else if (id === MORE) {
       await (isAll ? more() : showAll());
-    } else if (id === NEW) {
+    } else if (id === NEW && !isQuery) {
       await keepAndOpen(false);
     }
   });
@@ -238,7 +240,7 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
             )}
           </section>
         )}
-        {!mayKeep && shown.words !== "" && shown.items.length === 0 && <p class="faint">{finding.none}</p>}
+        {(!mayKeep || (isSearch && !tasks.isTaskSearch)) && shown.words !== "" && shown.items.length === 0 && <p class="faint">{finding.none}</p>}
         {mayKeep && (
           <div class="say-ways">
             <Choice id={NEW} chosen={chosen} disabled={isEmpty} onClick={() => keepAndOpen(isTwin)}>

@@ -20,7 +20,12 @@ export function General() {
   const status = useAnswer("GET /v1/status", { space: null });
   const [isAsking, setAsking] = useState(false);
   const [isChanging, setChanging] = useState(false);
-  const hasPassphrase = status.value?.at_rest.key_source === "passphrase";
+  const source = status.value?.at_rest.key_source;
+  const hasPassphrase = source === "passphrase";
+  const closeForm = () => {
+    setChanging(false);
+    void status.refresh();
+  };
   if (autostart.value?.is_system_service) {
     return <p class="soft">{words.systemService}</p>;
   }
@@ -29,12 +34,14 @@ export function General() {
       <Part title={words.startup} about={words.aboutStartup}>
         <StartAtLogin hasPassphrase={hasPassphrase} />
       </Part>
-      {hasPassphrase && (
+      {source && source !== "systemd-credential" && (
         <Part title={texts.firstRun.passphrase} about={words.aboutPassphrase}>
-          <Button onClick={() => setChanging(true)}>{words.change}</Button>
+          <Button onClick={() => setChanging(true)}>
+            {hasPassphrase ? words.change : words.set}
+          </Button>
         </Part>
       )}
-      {isChanging && <PassphraseForm onClose={() => setChanging(false)} />}
+      {isChanging && <PassphraseForm isFirst={!hasPassphrase} onClose={closeForm} />}
       <Part title={words.quitTitle} about={words.aboutQuit}>
         <Button onClick={() => setAsking(true)}>{words.quit}</Button>
       </Part>
@@ -51,22 +58,25 @@ export function General() {
   );
 }
 
-function PassphraseForm({ onClose }: { onClose: () => void }) {
+function PassphraseForm({ isFirst, onClose }: { isFirst: boolean; onClose: () => void }) {
+  const title = isFirst ? words.set : words.change;
   const [passphrase, setPassphrase] = useState("");
   const [typed, setTyped] = useState(NOTHING_TYPED);
   const change = async () => {
     await ask("PUT /v1/passphrase", { body: { passphrase, new: typed.first } });
-    tell(words.changed);
+    tell(isFirst ? words.isSet : words.changed);
   };
   return (
     <Form
-      title={words.change}
-      action={words.change}
-      canSend={passphrase !== "" && typed.first !== "" && !differs(typed)}
+      title={title}
+      action={title}
+      canSend={(isFirst || passphrase !== "") && typed.first !== "" && !differs(typed)}
       onSend={change}
       onClose={onClose}
     >
-      <Field name={words.present} isSecret value={passphrase} onText={setPassphrase} />
+      {!isFirst && (
+        <Field name={words.present} isSecret value={passphrase} onText={setPassphrase} />
+      )}
       <NewPassphrase typed={typed} onTyped={setTyped} />
     </Form>
   );

@@ -8,6 +8,7 @@ import { useAttempt } from "./notice.tsx";
 import { addressTo, settingsOf } from "./route.ts";
 import { vaultSpaces } from "../api/spaces.ts";
 import { spaceName } from "./space_names.ts";
+import { typedPath } from "./typed_path.ts";
 
 interface PartProps {
   title: string;
@@ -53,7 +54,7 @@ export function AddField({ name, like, action, onAdd, isKept }: AddFieldProps) {
   const [text, setText] = useState("");
   const field = useRef<HTMLInputElement>(null);
   const [isBusy, add] = useAttempt(async () => {
-    await onAdd(text.trim());
+    await onAdd(typedPath(text));
     setText(isKept ? text : "");
     field.current?.focus();
   });

@@ -31,7 +31,7 @@ export async function undoByKey(): Promise<void> {
 
 function offer(space: SpaceId, text: string, step: number, afterwards: () => void = () => undefined): void {
   const undo = async () => {
-    const done = await ask("POST /v1/undo", { space, body: { step } });
+    const done = await ask("POST /v1/undo", { space, body: { step, selective: true } });
     tell(done.copies_in?.length ? texts.undo.copyStays : texts.undo.done);
     afterwards();
   };

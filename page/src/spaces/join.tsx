@@ -16,9 +16,17 @@ import { texts } from "../texts/texts.ts";
 
 type SpaceOffer = Answer<"POST /v1/spaces/joining">;
 
-export function PasteInvitation({ text, onClose }: { text: string; onClose: () => void }) {
+export function PasteInvitation({
+  text,
+  address = "",
+  onClose,
+}: {
+  text: string;
+  address?: string;
+  onClose: () => void;
+}) {
   const [code, setCode] = useState(text);
-  const [endpoint, setEndpoint] = useState("");
+  const [endpoint, setEndpoint] = useState(address);
   const [offer, setOffer] = useState<SpaceOffer | null>(null);
   const pasted = usePasted(code);
   const found = pasted.value;

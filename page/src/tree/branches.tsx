@@ -97,7 +97,7 @@ function Branch({ tree, way, branch }: { tree: Kind; way: string; branch: VaultE
         data-space={space ?? undefined}
         data-path={path}
         data-key={tree === "tag" || !mayArrange ? undefined : (key ?? undefined)}
-        draggable={path?.includes("/")}
+        draggable={path?.includes("/") ?? (tree === "unfiled" && mayArrange)}
       >
         {(isHolder || count > 0) && (
           <button type="button" aria-expanded={isOpen} aria-label={isHolder ? undefined : words.below(name)} aria-description={state} onClick={toggle}>

@@ -1,9 +1,11 @@
 // Drags rows of the folders into another folder. One of another space gets them only after a question.
 
 import { type Arranged, arranging, spaceOfRows } from "../actions/arranging.ts";
-import { canMove } from "../actions/paths.ts";
+import { canMove, isWithin } from "../actions/paths.ts";
+import { ask } from "../api/client.ts";
 import type { SpaceId } from "../api/space.ts";
 import { canEdit } from "../api/spaces.ts";
+import { loadPart } from "../shell/loading.ts";
 import { attempt } from "../shell/notice.tsx";
 import { moveInto } from "./moves.ts";
 import { concerned, folderAt, isMovable, itemOf, rowAt } from "./selecting.ts";
@@ -17,12 +19,17 @@ let opening: ReturnType<typeof setTimeout> | undefined;
 
 export function beginDrag(event: DragEvent): void {
   const row = rowAt(event.target);
-  if (row !== null && event.dataTransfer !== null && isMovable(itemOf(row))) {
+  if (row !== null && event.dataTransfer !== null && isDraggable(itemOf(row))) {
     dragged = concerned(itemOf(row));
     // Safari drags nothing without data. The paths stay in the page.
     event.dataTransfer.setData("application/x-fractality-rows", "rows");
     event.dataTransfer.effectAllowed = "all";
   }
+}
+
+/** A note without a file has no path. */
+function isDraggable(item: Arranged): boolean {
+  return isMovable(item) || (item.key !== null && item.path === "");
 }
 
 export function dragOver(event: DragEvent): void {
@@ -53,7 +60,7 @@ export function drop(event: DragEvent): void {
     if (folder.space === spaceOfRows(items)) {
       void attempt(() => moveInto(items, folder.path));
     } else {
-      arranging.value = { what: "space", items, folder };
+      void attempt(() => askToCross(items, folder));
     }
   }
 }
@@ -64,11 +71,26 @@ export function dropsFor(space: SpaceId) {
   const onDrop = (event: DragEvent) => {
     if (crossesInto(space)) {
       event.preventDefault();
-      arranging.value = { what: "space", items: dragged, folder: { space, key: null, path: "" } };
+      const items = dragged;
+      void attempt(() => askToCross(items, { space, key: null, path: "" }));
       endDrag();
     }
   };
   return { onDragEnter: accept, onDragOver: accept, onDrop };
+}
+
+/** Files move on the disk. A note that is not there, or cannot arrive there, moves by its key. */
+async function askToCross(items: readonly Arranged[], folder: Arranged): Promise<void> {
+  const read = async (space: SpaceId) => (await ask("GET /v1/notes-folders", { space })).items;
+  const [from, to] = await Promise.all([read(spaceOfRows(items)), read(folder.space)]);
+  const [{ space = null, key = null, path = "" } = {}] = items;
+  const isOnDisk = to.length > 0 && from.some(({ source }) => isWithin(path, source));
+  if (isOnDisk || items.length > 1 || key === null) {
+    arranging.value = { what: "space", items, folder };
+  } else {
+    const { askToMoveNote } = await loadPart(() => import("../actions/move.tsx"));
+    await askToMoveNote({ space, key }, folder.space);
+  }
 }
 
 export function endDrag(): void {

@@ -72,7 +72,7 @@ async function deleteItems(items: readonly Arranged[]): Promise<void> {
     step === null ? arrange.removedFolder(lastPart(path)) : trash.moved(done.files),
     async () => {
       if (step !== null) {
-        await ask("POST /v1/undo", { space, body: { step } });
+        await ask("POST /v1/undo", { space, body: { step, selective: true } });
       }
       for (const folder of done.empty_folders) {
         await addFolder(space, folder);
@@ -130,7 +130,7 @@ async function send(
 /** The daemon's undo knows files and texts, but neither empty folders nor chosen places. */
 async function moveBack(space: SpaceId, done: MoveDocument, step: number | null): Promise<void> {
   if (step !== null) {
-    await ask("POST /v1/undo", { space, body: { step } });
+    await ask("POST /v1/undo", { space, body: { step, selective: true } });
   }
   for (const [former, path] of Object.entries(done.empty_folders)) {
     await ask("POST /v1/tree/move", {

@@ -36,7 +36,7 @@ export function Tree() {
       <div class="tree-content">
         <Pinned />
         <section aria-label={words.files}>
-          <div class="tree-heading">
+          <div class="tree-heading" {...dropsFor(null)}>
             <h2 class="kind">{words.files}</h2>
             <a class="tree-all" href={addressTo("alive", "time")}>
               {texts.sidebar.allNotes}

@@ -59,3 +59,10 @@ def join(api: Api, inviter: Daemon) -> Answer:
     """Join the devices of the person of a running daemon."""
     code = inviter.api.request("POST", "/v1/pairing").document["code"]
     return ask(api, "join", code=code, endpoint=f"127.0.0.1:{peer_port(inviter)}")
+
+
+def confirm_phrase(daemon):
+    """Answer the questions about a recovery phrase that was put off."""
+    shown = daemon.api.request("POST", "/v1/recovery-phrase/show").document
+    answers = [shown["words"][number - 1] for number in shown["asked"]]
+    daemon.api.request("POST", "/v1/recovery-phrase/confirm", {"answers": answers})
