@@ -240,7 +240,7 @@ async def plan_move(
         for new, count in Counter(moves.values()).items():
             if count > 1 or os.path.lexists(root / new):
                 message = Message(
-                    "share.path_taken", "{path} exists. Nothing was moved.", path=new
+                    "share.path_taken", "'{path}' exists. Nothing was moved.", path=new
                 )
                 raise ConflictError(message)
         shared = marked_around(to)

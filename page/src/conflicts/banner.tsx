@@ -5,6 +5,8 @@ import type { ConflictAuthor, ConflictDocument } from "../api/schema.ts";
 import type { NodeRef, SpaceId } from "../api/space.ts";
 import { canEdit } from "../api/spaces.ts";
 import { useAnswer } from "../api/use_answer.ts";
+import { fileOf, waysToShow } from "../editor/file.ts";
+import { Picture } from "../editor/files.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { addressIn, goInstead } from "../shell/route.ts";
 import { tellUndoable } from "../shell/undo.ts";
@@ -51,7 +53,11 @@ export function ConflictBanner({ of: { space, key: of } }: { of: NodeRef }) {
     }
   };
   return (
-    <section class="conflict" aria-label={words.title(value.items.length)}>
+    <section
+      class="conflict"
+      aria-label={words.title(value.items.length)}
+      onClickCapture={ignoreRepeat}
+    >
       <p>
         <strong>{words.title(value.items.length)}.</strong> {words[kind].what}{" "}
         {line !== null && words.line(line)}
@@ -80,6 +86,24 @@ export function ConflictBanner({ of: { space, key: of } }: { of: NodeRef }) {
         </div>
       )}
     </section>
+  );
+}
+
+/** The second click of a double click would settle the next conflict, unseen. */
+function ignoreRepeat(event: MouseEvent): void {
+  if (event.detail > 1) {
+    event.stopPropagation();
+  }
+}
+
+function WholeFile({ space, of: key }: { space: SpaceId; of: string }) {
+  const node = useAnswer("GET /v1/nodes/{key}", { space, path: { key } }).value;
+  const file = node && fileOf({ ...node, space });
+  const name = node?.label ?? key;
+  return (
+    <a href={addressIn(space, "thought", key)}>
+      {file && waysToShow(file.type) === "picture" ? <Picture file={file} name={name} /> : name}
+    </a>
   );
 }
 
@@ -116,7 +140,7 @@ function Side(props: { space: SpaceId; conflict: ConflictDocument; side: "first"
   return (
     <blockquote>
       {text === null && node !== null ? (
-        <a href={addressIn(space, "thought", node)}>{node}</a>
+        <WholeFile space={space} of={node} />
       ) : (
         <em>{words.nothing}</em>
       )}

@@ -159,7 +159,7 @@ export function Large() {
   );
 }
 
-function Picture({ file, name }: { file: FileOfNode; name: string }) {
+export function Picture({ file, name }: { file: FileOfNode; name: string }) {
   const [address, setAddress] = useState("");
   const [isAway, setAway] = useState(false);
   useEffect(() => {

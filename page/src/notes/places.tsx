@@ -24,6 +24,7 @@ export function Places({ space }: { space: SpaceId }) {
     ({ type }) => type === "land.changed",
   );
   const [asked, setAsked] = useState<Kind | null>(null);
+  const folders = useAnswer("GET /v1/notes-folders", { space }).value?.items;
   usePolling(refresh);
   if (value === null || value.vaults.length === 0) {
     return null;
@@ -33,6 +34,9 @@ export function Places({ space }: { space: SpaceId }) {
     setAsked(null);
     refresh();
   };
+  // An import is a vault too, but takes no new notes.
+  const usual = (kind: Kind) =>
+    kind === "notes" && folders?.length === 0 ? places.noFolder : byDefault(kind, value.vaults);
   const beside = { notes: [BESIDE], daily: [], attachments: [BESIDE, BELOW] };
   return (
     <Part title={places.title} about={places.about}>
@@ -43,9 +47,7 @@ export function Places({ space }: { space: SpaceId }) {
             name={places.kinds[kind]}
             ways={<Button onClick={() => setAsked(kind)}>{places.change}</Button>}
           >
-            <p dir="auto">
-              {value[kind] === null ? byDefault(kind, value.vaults) : shown(value[kind])}
-            </p>
+            <p dir="auto">{value[kind] === null ? usual(kind) : shown(value[kind])}</p>
           </Entry>
         ))}
       </ul>
@@ -61,7 +63,7 @@ export function Places({ space }: { space: SpaceId }) {
           spaces={[space]}
           title={places.kinds[asked]}
           others={[
-            { name: byDefault(asked, value.vaults), folder: null },
+            { name: usual(asked), folder: null },
             ...beside[asked].map((folder) => ({ name: shown(folder), folder })),
           ]}
           onChoose={(folder) => choose(asked, folder)}

@@ -351,6 +351,7 @@ export const en = {
       change: "Change…",
       beside: "Beside the open note",
       below: (folder: string) => `In “${folder}” beside the open note`,
+      noFolder: "Default: no file, until a notes folder takes new notes",
       besideLast: "Beside the last daily note",
       byDefault: (place: string) => `${place} (default)`,
       unusable: (source: string, list: string) => `These settings of “${source}” are not valid, and are ignored: ${list}.`,
