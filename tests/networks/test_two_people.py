@@ -178,7 +178,7 @@ def reply_and_correct(ada, ben):
     save_files(
         ada.vault, {"Kayaçlar/Bazalt.md": "Bazalt, lav hızla soğuyunca oluşur.\n"}
     )
-    ada.page.get_by_role("button", name="changed").click()
+    ada.page.get_by_role("button", name="Changed since posted").click()
     ada.page.get_by_role("button", name="Update").click()
     expect(ada.page.locator("ins")).to_contain_text("hızla")
     ada.page.get_by_role("button", name="Update").click()
