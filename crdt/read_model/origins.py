@@ -179,12 +179,12 @@ def read_files(connection: apsw.Connection, prefix: str) -> list[tuple[str, Node
 
     A path begins with the name of its source. Rows of tables and the like have none.
     """
-    source = prefix.partition("/")[0]
+    source, _, folder = prefix.partition("/")
     rows = connection.execute(
         f"SELECT {_SOURCE} || '/' || {_ITEM}, key FROM node WHERE {_HAS_ORIGIN}"
         f" AND state = 1 AND {_SOURCE} {'=' if source else '>'} ?"
-        f" AND (type = 'file' OR {_ITEM} LIKE '%.md')",
-        (source,),
+        f" AND substr({_ITEM}, 1, ?) = ? AND (type = 'file' OR {_ITEM} LIKE '%.md')",
+        (source, len(folder), folder),
     )
     return [(path, NodeKey(key)) for path, key in rows if path.startswith(prefix)]
 

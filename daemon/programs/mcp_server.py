@@ -37,7 +37,13 @@ from daemon.programs.lookup import (
     path_of,
     with_clear_keys,
 )
-from daemon.programs.pages import PAGE_BYTES, json_size, list_page, text_page
+from daemon.programs.pages import (
+    PAGE_BYTES,
+    json_size,
+    list_page,
+    page_and_next,
+    text_page,
+)
 from fractality_client.connection import ProblemError, node_path
 from fractality_client.graph_client import GrantedAccess, GraphClient
 from fractality_client.shapes import EdgeDocument, NodeDocument, SearchHit
@@ -180,10 +186,10 @@ class GraphTools:
                 other = edge.target if edge.source == key else edge.source
                 return labels.get(other) or graph.node(other).label
 
-            links = with_clear_keys(graph, [_link(each) for each in edges])
+            links = with_clear_keys(graph, page_and_next(map(_link, edges)))
             found = (
                 {**link, "label_of_other": label(edge)}
-                for link, edge in zip(links, edges, strict=True)
+                for link, edge in zip(links, edges, strict=False)
             )
             return _list_data(found, start, "links_go_on_at")
 
@@ -207,7 +213,7 @@ class GraphTools:
         """
         with self._graph() as graph:
             changes = graph.unseen().items[start : start + _MOST_ENTRIES]
-            found = with_clear_keys(graph, msgspec.to_builtins(changes))
+            found = with_clear_keys(graph, page_and_next(msgspec.to_builtins(changes)))
         return _list_data(found, start, "list_goes_on_at")
 
     def list_folder(
@@ -222,7 +228,9 @@ class GraphTools:
                 {"path": e.path, **({"key": e.key} if e.key else {"notes": e.count})}
                 for e in islice(graph.folder(path), start, start + _MOST_ENTRIES)
             ]
-            shown, end = list_page(with_clear_keys(graph, entries), start)
+            shown, end = list_page(
+                with_clear_keys(graph, page_and_next(entries)), start
+            )
         return _data(
             {
                 "folders": [each for each in shown if "key" not in each],

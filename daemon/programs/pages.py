@@ -40,3 +40,10 @@ def list_page[Item](items: Iterable[Item], start: int) -> tuple[list[Item], int 
             return page, start + len(page)
         page.append(item)
     return page, None
+
+
+def page_and_next[Item](items: Iterable[Item]) -> list[Item]:
+    """Return the items of a page, and the next one. Only these need further work."""
+    listed = [*items]
+    page, _ = list_page(listed, 0)
+    return listed[: len(page) + 1]

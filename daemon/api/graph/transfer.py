@@ -21,6 +21,7 @@ from daemon.api.streaming import send_chunks
 from daemon.attachments.attachments import Attachments
 from daemon.attachments.described import describe_unkept, hash_of
 from daemon.attachments.in_threads import AttachmentsInThreads
+from daemon.formats.chunks import gathered
 from daemon.formats.records import KeepFile, KnownNotes
 from daemon.notes.imports.importing import (
     ImportProgress,
@@ -36,6 +37,8 @@ if TYPE_CHECKING:
     from daemon.formats.formats import Format, FormatReader
     from daemon.notes.imports.reading import SourceReading
 
+_SENT_BYTES: Final = 256 * 1024
+"""The least that an export sends at once, as each chunk costs a change of threads."""
 _ARCHIVES: Final = (".zip", ".tar", ".tgz", ".gz", ".bz2", ".xz")
 _MAX_LOG_BYTES: Final = 64 * 1024 * 1024
 """The snapshot of an export keeps SQLite from shortening its write-ahead log. Below
@@ -367,7 +370,7 @@ async def get_export(call: Call, query: FormatQuery) -> web.StreamResponse:
             response.headers["Fractality-Left-Out"] = ", ".join(
                 f"{kind}={count}" for kind, count in counts
             )
-            chunks = file_format.write(graph)
+            chunks = gathered(file_format.write(graph), _SENT_BYTES)
             await send_chunks(call.request, response, chunks, is_in_the_way)
     await response.write_eof()
     return response

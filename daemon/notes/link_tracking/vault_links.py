@@ -16,6 +16,7 @@ from crdt.read_model.graph_view import body_text
 from crdt.read_model.text_search.names import labels_with_links, mentioning
 from daemon.formats.markdown import link_paths, links
 from daemon.formats.markdown.links import MarkdownLink
+from daemon.formats.markdown.notes import LINK
 from daemon.notes.link_tracking.link_reader import LinkReader
 from daemon.notes.link_tracking.mentions import first_sentence
 from daemon.notes.link_tracking.vault_names import (
@@ -116,11 +117,16 @@ class VaultLinks:
     async def linking(self, file: PartFile) -> dict[str, LinkingNotes]:
         """Return the nodes with links that may mean a file, by their spaces."""
         sought = file.file.last_names()
-        vault = await self.names(sought)
+        files = await self.files(sought)
+        vault = VaultNames(self.parts, files)
 
         def find(names: GraphNames, space: str) -> LinkingNotes:
-            meaning_it, meaning_others = list[NodeKey](), set[NodeKey]()
-            for writer in possible_writers(names, sought):
+            # Without a namesake, the edges in the file's own space are right.
+            is_sure = len(files) == 1 and space == file.part.space
+            sources = names.graph.index.sources(file.key) if is_sure else ()
+            known = {key for kind, key in sources if kind == LINK}
+            meaning_it, meaning_others = [*known], set[NodeKey]()
+            for writer in possible_writers(names, sought, known):
                 meant = {
                     vault.resolve(names, space, link, scope_of(writer))
                     for link in _links_of(names, writer)
@@ -130,7 +136,7 @@ class VaultLinks:
                     meaning_others.update([writer.key] if meant else ())
                 elif SpaceNode(space, writer.key) != file.node:
                     meaning_it.append(writer.key)
-            return LinkingNotes(meaning_it, meaning_others)
+            return LinkingNotes(sorted(meaning_it), meaning_others)
 
         spaces = dict.fromkeys(
             e.space for e in self.parts if e.vault == file.part.vault
@@ -155,8 +161,12 @@ class VaultLinks:
         return await self._readers[space].read(find)
 
 
-def possible_writers(names: GraphNames, sought: Collection[str]) -> list[Node]:
-    """Return the nodes that may link to the base names in `sought`, sorted by key."""
+def possible_writers(
+    names: GraphNames, sought: Collection[str], known: Collection[NodeKey] = ()
+) -> list[Node]:
+    """Return the nodes that may link to the base names in `sought`, sorted by key, but
+    not the `known` ones.
+    """
     graph, keys = names.graph, set[NodeKey]()
     for name in sought:
         for form in {name, link_paths.encoded(name)}:
@@ -167,7 +177,7 @@ def possible_writers(names: GraphNames, sought: Collection[str]) -> list[Node]:
         keys.update(
             e for key in names.absent(name) for _, e in graph.index.sources(key)
         )
-    return [*filter(None, map(names.node, sorted(keys)))]
+    return [*filter(None, map(names.node, sorted(keys.difference(known))))]
 
 
 def _file_in(names: GraphNames, part: VaultPart, key: NodeKey) -> PartFile | None:

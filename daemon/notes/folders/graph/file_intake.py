@@ -166,12 +166,11 @@ class FileIntake:
                     results[each.path] = error
                     continue
                 if isinstance(staged, _Staged):
-                    transaction.add(staged)
+                    is_by_hand = len(read) <= _BY_HAND
+                    transaction.add(self._with_pulse(staged) if is_by_hand else staged)
                 else:
                     results[each.path] = staged
             results |= self._commit(replica, transaction.files)
-            if len(read) <= _BY_HAND:
-                self._pulse(replica, read)
             return [results[each.path] for each in read]
 
         return self._in_owner(take)
@@ -382,20 +381,19 @@ class FileIntake:
         self._source.write(replica, commands=commands)
         notes.follow([key])
 
-    def _pulse(self, replica: Replica, read: Sequence[ReadNote]) -> None:
-        """Add energy to the notes that the user has just edited."""
-        now_ms, last = self._wall_ms(), self._pulsed_ms
-        edited = [
-            each.agreed.node
-            for each in read
-            if each.agreed is not None
-            and each.agreed.digest != content_digest(each.content)
-            and abs(now_ms - each.mark.time_ns // 1_000_000) < _SITTING_MS
-            and now_ms - last.get(each.agreed.node, 0) >= _SITTING_MS
-        ]
-        if edited:
-            last |= dict.fromkeys(edited, now_ms)
-            replica.apply([Pulse(key, 1.0) for key in edited], now_ms)
+    def _with_pulse(self, staged: _Staged) -> _Staged:
+        """Add energy to a note that the user has just edited, in the save's commit."""
+        read, key, now_ms = staged.read, staged.agreed.node, self._wall_ms()
+        if (
+            read.agreed is None
+            or read.agreed.digest == staged.agreed.digest
+            or abs(now_ms - read.mark.time_ns // 1_000_000) >= _SITTING_MS
+            or now_ms - self._pulsed_ms.get(key, 0) < _SITTING_MS
+        ):
+            return staged
+        self._pulsed_ms[key] = now_ms
+        commands = [*staged.commands, Pulse(key, 1.0)]
+        return msgspec.structs.replace(staged, commands=commands)
 
     def _own(self, read: ReadNote, replica: Replica, key: NodeKey) -> Metadata:
         """Return the internal metadata for a file's node, such as its time and mode."""
