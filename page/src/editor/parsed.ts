@@ -30,7 +30,10 @@ export function followUpdates(
 
 /** Returns a tree that covers the selection, however far the parser is behind. Commands read this one. */
 export function treeAtSelection(state: EditorState): Tree {
-  const { to } = state.doc.lineAt(state.selection.main.to);
+  return treeUpTo(state, state.doc.lineAt(state.selection.main.to).to);
+}
+
+export function treeUpTo(state: EditorState, to: number): Tree {
   return ensureSyntaxTree(state, to, Number.MAX_SAFE_INTEGER) ?? syntaxTree(state);
 }
 

@@ -6,7 +6,7 @@ import type { SyntaxNode } from "@lezer/common";
 import { oneLine } from "../../api/published_text.ts";
 import { readable, shortened } from "../../shell/reading.ts";
 import { opensComment, withBlankLine } from "../comment_callouts.ts";
-import { treeAtSelection } from "../parsed.ts";
+import { treeAtSelection, treeUpTo } from "../parsed.ts";
 
 const MOST_QUOTED = 80; // letters
 /** The characters that can begin Markdown, HTML or a mention within a line. */
@@ -109,7 +109,8 @@ function itemBelow(state: EditorState, at: number, lines: string, isReply = fals
 
 /** Returns the nodes that reach a position from before it, the innermost first. */
 function nodesAround(state: EditorState, at: number): SyntaxNode[] {
-  const nodes = [treeAtSelection(state).resolve(at, -1)];
+  // A comment, and those after a block, may end far below the selection.
+  const nodes = [treeUpTo(state, state.doc.length).resolve(at, -1)];
   for (let node = nodes[0]?.parent; node; node = node.parent) {
     nodes.push(node);
   }
