@@ -761,6 +761,7 @@ EXAMPLES: Final = {
                 ("headings", "changed", "whole", "with_new"), (1, None, "yes")
             ),
             **dict.fromkeys(("ticked", "unticked"), (1, None, "a")),
+            "withdraw_unticked": (1, None, "yes"),
             "link_names": (1, "a", []),
         },
     ),
@@ -773,6 +774,7 @@ EXAMPLES: Final = {
         broken={
             "items": (1, None, []),
             **dict.fromkeys(("with_excerpts", "with_whole_notes"), (1, None, "yes")),
+            "replace_texts": (1, None, "yes"),
             **dict.fromkeys(("folders", "declined", "unticked"), (1, None, "a")),
             "link_names": (1, "a", []),
         },
