@@ -72,6 +72,17 @@ class Phones:
         self.store_anew()
         self.on_change()
 
+    def pair(self, phone: Phone, now_ms: int) -> list[str]:
+        """Add a phone in place of its earlier pairings, with their spaces. Return the
+        ids of those. A phone that was signed out starts without spaces.
+        """
+        earlier = [each for each in self.paired if each.outbox == phone.outbox]
+        for each in earlier:
+            self.end(each.id, now_ms)
+        spaces = dict.fromkeys(space for each in earlier for space in each.spaces)
+        self.put(replace(phone, spaces=tuple(spaces)))
+        return [each.id for each in earlier]
+
     def allow(self, phone_id: str, space: str, *, is_allowed: bool) -> None:
         """Set a phone's access to a shared space. Raises `NotFoundError`."""
         found = self.known.get(phone_id)

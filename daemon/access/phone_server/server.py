@@ -159,8 +159,9 @@ class PhoneServer(MeshListener):
 
     async def confirm(self, check: str) -> None:
         """Pair the phone that shows these digits, or raise `ConflictError`."""
-        invitation = self.invitation
-        self._phones.put(invitation.asking(check, self._clocks.wall_ms()))
+        invitation, now_ms = self.invitation, self._clocks.wall_ms()
+        for earlier in self._phones.pair(invitation.asking(check, now_ms), now_ms):
+            self._access.cut_off(earlier, None)
         await self._access.store()  # before the phone is notified
         invitation.ending = "paired"
         self.check_now()
