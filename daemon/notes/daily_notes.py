@@ -111,22 +111,22 @@ class DailyNote:
         names = sample_names(graph, place) if place and settings.format else [self._day]
         locale = date_locale(languages, form, names)
         name = without_suffix(inner_path(name or formatted(form, time, locale)) or "")
-        self._name = self._day if any(map(name_fault, name.split("/"))) else name
+        self.name = self._day if any(map(name_fault, name.split("/"))) else name
         if place and NewFilePlaces(graph).is_shared(
-            place.source, posixpath.join(place.folder, self._name + SUFFIX)
+            place.source, posixpath.join(place.folder, self.name + SUFFIX)
         ):
-            self._name = self._day
+            self.name = self._day
         if settings.is_periodic:
             self._values = TemplateValues(
-                self._name, time, locale, form, is_periodic=True
+                self.name, time, locale, form, is_periodic=True
             )
         else:
-            self._values = TemplateValues(posixpath.basename(self._name), time, locale)
+            self._values = TemplateValues(posixpath.basename(self.name), time, locale)
 
     def find(self) -> Node | None:
         if (place := self._place) is None:
             return self._graph.read_store(partial(read_note_of, day=self._day))
-        item = posixpath.join(place.folder, self._name + SUFFIX)
+        item = posixpath.join(place.folder, self.name + SUFFIX)
         if found := _note_at(self._graph, place.source, item):
             return found
         # It may have been made before there was a vault.
@@ -134,10 +134,10 @@ class DailyNote:
         node = visible_node(self._graph, key)
         return node if node and origin_of(node) is None else None
 
-    def from_template(self, text_of: Callable[[Node], str]) -> GivenNote:
+    def filled_template(self, text_of: Callable[[Node], str]) -> str:
         """Return the filled template; `text_of` returns the whole text of a note."""
         template = daily_template(self._graph, self._place)
-        return GivenNote(self._values.filled(text_of(template) if template else ""), {})
+        return self._values.filled(text_of(template) if template else "")
 
     def creating(
         self, given: GivenNote, synced: Container[str], scope: NodeScope
@@ -147,7 +147,7 @@ class DailyNote:
 
         `synced` names the sources that have a notes folder on this device.
         """
-        origin, network = self._origin(synced), scope.usual_network
+        origin, network = self.origin(synced), scope.usual_network
         is_taken = origin and _note_at(self._graph, origin.source, origin.item)
         if is_taken or not scope.includes(NOTE_TYPE, network, with_origin({}, origin)):
             raise scope.refusal()
@@ -158,13 +158,13 @@ class DailyNote:
         commands = given.creating(self._graph, key, f"{at.source}/{at.item}", network)
         return key, commands if origin else commands[:-1]
 
-    def _origin(self, synced: Container[str]) -> Origin | None:
+    def origin(self, synced: Container[str]) -> Origin | None:
         """Return the source and path for the daily note's file, None for no file.
         Without a configured folder, it goes beside the last note if that is `synced`.
         """
         if place := self._place:
             return Origin(
-                place.source, posixpath.join(place.folder, self._name + SUFFIX)
+                place.source, posixpath.join(place.folder, self.name + SUFFIX)
             )
         last = self._graph.read_store(read_last_note)
         origin = None if last is None else origin_of(last)

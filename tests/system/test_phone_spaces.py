@@ -12,6 +12,7 @@ from tests.support.daemons.daemons import (
     environment,
     make_home,
     node_path,
+    wait_until,
 )
 from tests.support.daemons.device_groups import start
 from tests.support.daemons.phone import APP, ScriptedPhone
@@ -80,6 +81,43 @@ async def test_a_phone_has_a_space_only_while_it_is_allowed(daemon, phone):
     allow(daemon, space)
     daemon.api.request("DELETE", f"/v1/spaces/{space}?force=true")
     assert daemon.api.get("/v1/sessions")["items"][0]["spaces"] == []
+
+
+async def test_a_phone_that_pairs_again_keeps_its_row_and_its_spaces(daemon, phone):
+    """Its old key is void. After it was signed out, it starts without spaces."""
+    space = new_space(daemon, "garden")
+    allow(daemon, space)
+
+    await ScriptedPhone.paired(daemon.api, phone.outbox)
+
+    (session,) = daemon.api.get("/v1/sessions")["items"]
+    assert session["spaces"] == [space]
+    async with phone.linked() as link:
+        assert (await link.standing())["state"] == "ended"
+    daemon.api.request("DELETE", f"/v1/sessions/{session['id']}")
+    await ScriptedPhone.paired(daemon.api, phone.outbox)
+    assert [x["spaces"] for x in daemon.api.get("/v1/sessions")["items"]] == [[]]
+
+
+async def test_an_edit_of_a_note_that_was_moved_meanwhile_is_reported(daemon, phone):
+    """The members do not get what was written as personal, as between computers."""
+    api, space = daemon.api, new_space(daemon, "camp")
+    api.put_node("tent", "Tent")
+    api.request("PUT", node_path("tent", "/body"), content=b"Poles\n")
+    moved = api.request("POST", node_path("tent", "/move"), {"to": space})
+    assert moved.status == 200, moved.document
+
+    async with phone.linked() as link:
+        edit = phone.entry("text", "tent", "Tent", read="Poles\n", text="Poles\nPegs\n")
+        assert await bring(link, edit) == 1
+
+    wait_until(lambda: api.get("/v1/duplicates")["items"])
+    (pair,) = api.get("/v1/duplicates")["items"]
+    assert [pair[x]["text"] for x in ("first", "second")] == [
+        "Poles\n",
+        "Poles\nPegs\n",
+    ]
+    assert "attention.edited_while_moved" in str(api.get("/v1/attention"))
 
 
 async def test_each_space_counts_its_entries_and_takes_no_other(daemon, phone):

@@ -396,6 +396,96 @@ async def test_no_text_is_lost_to_a_limit(
     assert text_of(api, apart) == f"From the desk\n{large} more"
 
 
+def tags_of(api: Api, key: str) -> set[str]:
+    return {
+        x["to"] for x in api.get("/v1/edges", type="tagged", **{"from": key})["items"]
+    }
+
+
+async def test_a_property_is_merged_and_its_tags_follow(
+    api: Api, phone: ScriptedPhone, link: ScriptedLink
+) -> None:
+    """The desk has added an item. A tag that was removed can come back."""
+    text = "---\ntags: [oak, ash, desk]\nstate: open\n---\nPlanks\n"
+    imported(api, zipped({"Shed.md": text}), file="yard")
+
+    def change(name, before, value):
+        more = {"property": name, "before": before, "value": value}
+        return phone.entry("property", "Shed", "Shed", **more)
+
+    await hand_in(
+        link,
+        change("tags", ["oak", "ash"], ["oak", "elm"]),
+        change("state", "open", None),
+        change("title", None, "The shed"),
+    )
+    node = api.get(node_path("Shed"))
+    assert node["metadata"] == {"tags": ["oak", "elm", "desk"], "title": "The shed"}
+    assert node["label"] == "The shed"
+    assert tags_of(api, "Shed") == {"tag:oak", "tag:elm", "tag:desk"}
+
+    await hand_in(link, change("tags", ["oak"], ["oak", "ash"]))
+    assert "tag:ash" in tags_of(api, "Shed")
+
+
+async def test_a_refused_property_becomes_a_note(
+    api: Api, phone: ScriptedPhone, link: ScriptedLink
+) -> None:
+    """It is too large for a property, and does not hold up the outbox."""
+    api.put_node("small")
+    value = "a" * MEBIBYTE
+
+    entry = phone.entry("property", "small", "Too much", property="all", value=value)
+
+    assert await hand_in(link, entry) == [1]
+    found = {x["label"]: x["key"] for x in api.get("/v1/nodes", limit=1000)["items"]}
+    assert text_of(api, found["Too much"]) == f'all: "{value}"\n'
+
+
+async def test_a_daily_note_that_was_begun_offline_is_the_note_of_its_day(
+    api: Api, phone: ScriptedPhone, link: ScriptedLink
+) -> None:
+    """The phone had prepared two days, and the desk has begun one of them too. It had
+    not prepared the third.
+    """
+    write(api, "form", "# {{title}}\n\n## Log\n")
+    api.request("PUT", "/v1/daily-notes/template", {"key": "form"})
+    asked = await link.request("GET", "/v1/phones/daily-notes?day=2027-02-27")
+    coming = asked.document["items"]
+    assert [x["day"] for x in coming[:3]] == ["2027-02-27", "2027-02-28", "2027-03-01"]
+    assert api.request("GET", node_path(coming[0]["key"])).status == 404
+    begun = api.request("POST", "/v1/daily-notes", {"day": "2027-02-28"}).document
+    path = node_path(begun["key"], "/body")
+    api.request("PUT", path, content=b"# 2027-02-28\n\n## Log\nDesk\n")
+    unprepared = {
+        "key": "thought-a2",
+        "day": "2028-01-01",
+        "name": "",
+        "text": "",
+        "body": "",
+    }
+
+    for each in (*coming[:2], unprepared):
+        key, day, body = each["key"], each["day"], each["body"]
+        await hand_in(
+            link,
+            phone.entry(
+                "daily", key, day, day=day, name=each["name"], text=each["text"]
+            ),
+            phone.entry("text", key, day, read=body, text=f"{body}Phone\n"),
+        )
+
+    def lines(day):
+        return sorted(
+            text_of(api, api.get("/v1/daily-notes", day=day)["key"]).splitlines()
+        )
+
+    assert lines("2027-02-27") == ["", "# 2027-02-27", "## Log", "Phone"]
+    assert lines("2027-02-28") == ["", "# 2027-02-28", "## Log", "Desk", "Phone"]
+    assert {*lines("2028-01-01")} >= {"# 2028-01-01", "## Log", "Phone"}
+    assert api.request("GET", node_path("thought-a2")).status == 404
+
+
 async def test_a_phone_that_is_paired_anew_goes_on(api: Api) -> None:
     """It had not learnt what was taken. Another daemon has its first entries."""
     outbox, texts = os.urandom(16), ("a b.", "a b. Call Tom", "a b. Call Tim today")

@@ -9,9 +9,11 @@ Specification: docs/protocol/phone.md. Rules of this file:
 """
 
 from collections.abc import Callable, Iterable, Sequence
+from contextlib import suppress
+from datetime import date
 from functools import partial
 from hashlib import sha256
-from typing import Annotated, Final, Literal
+from typing import Annotated, Any, Final, Literal
 
 import msgspec
 
@@ -20,12 +22,14 @@ from crdt.graph.commands import (
     Executable,
     ImportNode,
     MergeBody,
+    MergeNode,
     PatchNode,
     PutBody,
     RestoreNode,
+    Revive,
 )
-from crdt.graph.origin import became
-from crdt.graph.records import Node
+from crdt.graph.origin import became, moved_to
+from crdt.graph.records import LINKED_TYPES, Node
 from crdt.ids import MAX_LABEL_BYTES, NodeKey, check_key
 from crdt.keys.crypto import SIGNATURE_BYTES, Domain, verify_signature
 from crdt.read_model.rows import read_node
@@ -42,9 +46,9 @@ _SHORT_LABEL: Final = 120
 
 
 class OutboxEntry(msgspec.Struct, frozen=True):
-    """A new note, or a change to a note's text, label or attachments."""
+    """A new note, or a change to a note's text, label, properties or attachments."""
 
-    kind: Literal["thought", "text", "label", "file"]
+    kind: Literal["thought", "daily", "text", "label", "property", "file"]
     number: Annotated[int, msgspec.Meta(ge=1)]
     time: Annotated[int, msgspec.Meta(ge=0)]
     """When it was made, by the clock of the phone, in milliseconds since 1970."""
@@ -61,6 +65,13 @@ class OutboxEntry(msgspec.Struct, frozen=True):
     """The attached file's name. In a `label` entry: the new name of the node's file."""
     type: str = ""
     """The media type of the attached file."""
+    property: str = ""
+    """The name of a property, which the phone changed from `before` to `value`."""
+    before: Any = None
+    value: Any = None
+    """None removes the property."""
+    day: date | None = None
+    """The day of a daily note. With its `name`, `text` is the filled template."""
     space: Annotated[str, msgspec.Meta(pattern="^[a-z2-7]{0,64}$")] = ""
     """The id of its shared space; empty for the personal one."""
     after: Annotated[int, msgspec.Meta(ge=1)] | None = None
@@ -73,6 +84,8 @@ class TakenEntry(msgspec.Struct, frozen=True):
     key: NodeKey
     request: bytes
     """The id of the changes that are undone together."""
+    former: Node | None
+    """The node before the change."""
 
 
 def read_entry(
@@ -118,7 +131,12 @@ def _target_note(
         node = _node(replica, heir)
     if node is None:
         return entry.key, _new(entry.key, entry, now_ms)
-    return node.key, [] if node.deleted_ms is None else [RestoreNode(node.key)]
+    if node.deleted_ms is None:
+        return node.key, []
+    # A restore would end the move, and nothing would tell of the note's two copies.
+    return node.key, [
+        RestoreNode(node.key) if moved_to(node) is None else Revive(node.key)
+    ]
 
 
 def take_entry(
@@ -127,10 +145,13 @@ def take_entry(
     entry: OutboxEntry,
     further: Callable[[str], Iterable[Executable]],
     now_ms: int,
+    *,
+    daily: Callable[[Replica], tuple[str, list[Executable]]],
 ) -> TakenEntry | None:
     """Apply an outbox entry if it is next in sequence; otherwise return None.
 
     `further` maps the note's key to the commands that attach the entry's file.
+    `daily` returns the key of the note of the entry's day, and commands that create it.
     """
     taken = replica.read_store(partial(read_taken, phone=phone))
     is_next = entry.is_first or taken == (entry.after or entry.number - 1)
@@ -138,7 +159,14 @@ def take_entry(
         return None
     request = sha256(f"{phone.id} {entry.number}".encode()).digest()[:16]
     key, commands = _target_note(replica, entry, now_ms)
-    commands += _change(key, entry, commands)
+    former = _node(replica, key)
+    if entry.kind == "daily" and (former is None or former.type in LINKED_TYPES):
+        with suppress(RefusedError):  # then it is an ordinary note
+            key, creating = daily(replica)
+            # The phone's next entries follow a merge to the note's real key.
+            merging = [*commands, MergeNode(entry.key, key)] if key != entry.key else []
+            commands = [*creating, *merging]
+    commands += _change(key, entry, commands, former)
 
     def is_refused(outcomes: Sequence[object]) -> bool:
         return any(isinstance(x, RefusedError) for x in outcomes[: len(commands)])
@@ -149,21 +177,51 @@ def take_entry(
 
     if is_refused(replica.apply([*commands, *further(key)], now_ms, request, note)):
         key, commands = _fallback_note(replica, entry, now_ms)
-        commands += _change(key, entry, commands)
+        commands += _change(key, _as_text(entry), commands, former := None)
         done = replica.apply([*commands, *further(key)], now_ms, request, note)
         if is_refused(done):  # the fallback note is full, too
             last = [PutBody(key, entry.text)] if entry.kind == "text" else []
             replica.apply(last, now_ms, request, lambda store, _: note(store))
-    return TakenEntry(NodeKey(key), request)
+    return TakenEntry(NodeKey(key), request, former)
 
 
-def _change(key: str, entry: OutboxEntry, before: list[Executable]) -> list[Executable]:
-    """Return the commands for an entry's text or label edit, to run after `before`."""
+def _change(
+    key: str, entry: OutboxEntry, before: list[Executable], node: Node | None
+) -> list[Executable]:
+    """Return the commands for an entry's edit of `node`, to run after `before`."""
+    if entry.kind == "property":
+        value = _merged_value(
+            entry, node.metadata.get(entry.property) if node else None
+        )
+        is_title = entry.property == "title" and value not in (None, "")
+        label = str(value) if is_title else msgspec.UNSET
+        return [PatchNode(key, label, metadata={entry.property: value})]
     if entry.kind == "text":
         is_new = any(isinstance(each, ImportNode) for each in before)
         return [MergeBody(key=key, read="" if is_new else entry.read, text=entry.text)]
     is_label = entry.kind == "label" and not entry.name
     return [PatchNode(key, _label(entry))] if is_label else []
+
+
+def _merged_value(entry: OutboxEntry, present: object) -> object:
+    """Return a property's new value. A list keeps what others changed in `present`."""
+    before, value = entry.before or [], entry.value
+    if not (
+        isinstance(present, list)
+        and isinstance(before, list)
+        and isinstance(value, list)
+    ):
+        return value
+    kept = [each for each in value if each in present or each not in before]
+    return kept + [each for each in present if each not in before and each not in value]
+
+
+def _as_text(entry: OutboxEntry) -> OutboxEntry:
+    """Return an entry for a fallback note, where a refused property becomes a line."""
+    if entry.kind != "property":
+        return entry
+    line = f"{entry.property}: {msgspec.json.encode(entry.value).decode()}\n"
+    return msgspec.structs.replace(entry, kind="text", read="", text=line)
 
 
 def _node(replica: Replica, key: str) -> Node | None:

@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import AsyncIterator, Iterator
+from datetime import UTC, datetime
 from functools import partial
 from http import HTTPStatus
 from typing import Annotated, Final
@@ -30,6 +31,7 @@ from daemon.access.phone_server.outbox import (
 from daemon.access.programs import NotGrantedError
 from daemon.api.files import key_of_file
 from daemon.api.graph.arranging import MoveContent, move_files
+from daemon.api.graph.daily_notes import creating_daily_note
 from daemon.api.routing import Call, json_response, read_limited, route
 from daemon.api.shapes import Request
 from daemon.attachments.described import UNKNOWN_TYPE, file_metadata
@@ -237,13 +239,21 @@ async def post_outbox(call: Call) -> web.Response:
         for node in files:
             yield from (node, PutEdge(key, node.key, ATTACHED))
 
-    take = partial(take_entry, phone=phone, entry=entry, further=further)
+    day = entry.day or datetime.fromtimestamp(service.wall_ms() / 1000, UTC).date()
+    daily = partial(creating_daily_note, call, day, entry.name, entry.text)
+    take = partial(take_entry, phone=phone, entry=entry, further=further, daily=daily)
     taken = await service.owner.run(partial(take, now_ms=service.wall_ms()))
     if taken is not None and entry.kind == "text":
         await service.wikilinks.link_edited(taken.key, entry.read, placeholders=True)
     elif taken is not None and entry.kind == "thought":
         await service.wikilinks.link_new(
             taken.key, entry.label, taken.request, placeholders=False
+        )
+    elif taken is not None and entry.kind == "daily":
+        await service.wikilinks.run(lambda e: e.link_created(taken.key), taken.request)
+    elif taken is not None and entry.kind == "property" and (former := taken.former):
+        await service.wikilinks.run(
+            lambda e: e.follow_properties(former), taken.request
         )
     elif taken is not None and entry.kind == "label" and entry.name:
         await _rename_file(call, taken.key, entry.name)

@@ -6,17 +6,18 @@ import secrets
 from datetime import UTC, date, datetime, timedelta, timezone
 from functools import partial
 from http import HTTPStatus
-from typing import TYPE_CHECKING, Annotated, Any
+from typing import TYPE_CHECKING, Annotated, Any, Final
 
 import msgspec
 from aiohttp import web
 
 from crdt.errors import NotFoundError
-from crdt.graph.commands import PutUnlisted
+from crdt.graph.commands import Executable, PutBody, PutNode, PutUnlisted
 from crdt.graph.limits import check_metadata
 from crdt.graph.origin import shown_metadata
 from crdt.graph.pins import encode_template
 from crdt.graph.records import SHARED_STATE_KEY, Node
+from crdt.graph.scope import EVERYTHING
 from crdt.ids import MAX_BODY_BYTES, NodeKey
 from crdt.properties.property_lines import shown_fields, with_fields
 from crdt.read_model.graph_view import body_text
@@ -33,6 +34,7 @@ from fractality_client.messages import Message
 if TYPE_CHECKING:
     from daemon.notes.link_tracking.requests import LinkRequest
 
+_COMING_DAYS: Final = 14
 _Language = Annotated[str, msgspec.Meta(max_length=50)]
 
 
@@ -60,6 +62,36 @@ class DayQuery(shapes.Request, frozen=True):
     """The day of a daily note."""
 
     day: date
+
+
+class ComingDaysQuery(shapes.Request, frozen=True):
+    """The first day for which a phone prepares a daily note."""
+
+    day: date
+    utc_offset: Annotated[int, msgspec.Meta(gt=-1440, lt=1440)] | None = None
+    language: _Language = "en"
+    space: str | None = None
+
+
+class ComingDailyNote(msgspec.Struct, frozen=True):
+    """The note of a day as it is, or as it would be created."""
+
+    day: date
+    key: str
+    name: str
+    """Its path in the folder of daily notes, without `.md`."""
+    source: shapes.NodeSource | None = None
+    text: str | None = None
+    """The filled template; null if the note exists."""
+    body: str = ""
+    """The `text` without its front matter, which is `metadata`."""
+    metadata: dict[str, Any] = msgspec.field(default_factory=dict)
+
+
+class ComingDailyNotes(msgspec.Struct, frozen=True):
+    """The daily notes of the next two weeks."""
+
+    items: list[ComingDailyNote]
 
 
 class TemplateUse(Whereabouts, frozen=True):
@@ -144,7 +176,9 @@ async def post_daily_note(call: ScopedCall, body: DailyNoteContent) -> web.Respo
         if body.body or body.metadata:
             given = GivenNote(body.body, body.metadata)
         else:
-            given = note.from_template(partial(_template_text, replica))
+            given = GivenNote(
+                note.filled_template(partial(_template_text, replica)), {}
+            )
         key, commands = note.creating(given, synced, scope)
         apply_whole(replica, commands, request.now_ms, step)
         request.link_created(key)
@@ -176,6 +210,60 @@ async def get_daily_note(call: ScopedCall, query: DayQuery) -> web.Response:
 
     node = call.service.reader.node(await call.service.wikilinks.run(find))
     return json_response(document(call, node))
+
+
+@route(
+    "GET /v1/phones/daily-notes",
+    "List the daily notes that a phone may need offline",
+    {200: ComingDailyNotes},
+    phones=True,
+)
+async def get_coming_daily_notes(call: Call, query: ComingDaysQuery) -> web.Response:
+    """Return the notes of two weeks, as they would be created. Nothing is created."""
+    from daemon.notes.daily_notes import DailyNote  # these are slow to load
+    from daemon.notes.moving.given_texts import GivenNote
+
+    synced = {each.source for each in call.service.notes_folders.reports()}
+    where = Whereabouts(utc_offset=query.utc_offset)
+
+    def coming(day: date, replica: Replica) -> ComingDailyNote:
+        note = DailyNote(replica, _time(call, where, day), [query.language])
+        if found := note.find():
+            return ComingDailyNote(day, found.key, note.name)
+        text = note.filled_template(partial(_template_text, replica))
+        key, commands = note.creating(GivenNote(text, {}), synced, EVERYTHING)
+        at = note.origin(synced)
+        source = shapes.NodeSource(at.source, at.item) if at else None
+        body = next(each.text for each in commands if isinstance(each, PutBody))
+        fields = next(each.metadata for each in commands if isinstance(each, PutNode))
+        return ComingDailyNote(day, key, note.name, source, text, body, fields)
+
+    last = min(query.day.toordinal() + _COMING_DAYS, date.max.toordinal())
+    days = map(date.fromordinal, range(query.day.toordinal(), last))
+    # One by one, so that writes get their turns in between.
+    items = [await call.service.owner.run(partial(coming, day)) for day in days]
+    return json_response(ComingDailyNotes(items))
+
+
+def creating_daily_note(
+    call: Call, day: date, name: str, text: str, replica: Replica
+) -> tuple[str, list[Executable]]:
+    """Return the key of the note of a day, and commands that create it if need be.
+
+    `name` and `text` are those of a `ComingDailyNote`; without a name, the template is
+    filled now.
+    """
+    from daemon.notes.daily_notes import DailyNote  # these are slow to load
+    from daemon.notes.moving.given_texts import GivenNote
+
+    where = Whereabouts()
+    note = DailyNote(replica, _time(call, where, day), _languages(where), name or None)
+    if found := note.find():
+        return found.key, []
+    text = text if name else note.filled_template(partial(_template_text, replica))
+    synced = {each.source for each in call.service.notes_folders.reports()}
+    key, commands = note.creating(GivenNote(text, {}), synced, EVERYTHING)
+    return key, [*commands]
 
 
 @route(

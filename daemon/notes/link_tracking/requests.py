@@ -6,6 +6,7 @@ from contextlib import suppress
 from crdt.errors import RefusedError
 from crdt.graph.commands import DeleteNode, Executable, Once, PatchNode, PutNode
 from crdt.graph.origin import origin_of
+from crdt.graph.records import Node
 from crdt.graph.scope import EVERYTHING, NodeScope
 from crdt.ids import NodeKey
 from crdt.replica.commands.outcome import Outcome
@@ -131,6 +132,12 @@ class LinkRequest:
         within = None if self.scope == EVERYTHING else self.scope
         options = LinkOptions(placeholders=placeholders, within=within)
         self.linker.derive(keys, options, self.now_ms, self.id, former)
+
+    def follow_properties(self, former: Node) -> None:
+        """Derive a node's edges after a change of its properties from the `former`."""
+        if node := self.names.node(former.key):
+            deriver = self.linker.deriver
+            self.apply(deriver.deriving(node, LinkOptions(), deriver.read(former)))
 
     def remove_lost(self, key: NodeKey, former: str) -> None:
         """Remove the edges of the links and tags that a text has lost."""

@@ -165,12 +165,13 @@ class Deriver:
         self,
         node: Node,
         options: LinkOptions,
-        former: str | None = None,
+        former: str | NoteContent | None = None,
         said: NoteContent | None = None,
     ) -> list[Executable]:
         """Return commands that make a node's edges and label match its text.
 
-        `former` is the text before an edit; `said` is the result of `read`, if known.
+        `former` is the text before an edit, or what `read` returned then. `said` is
+        what it returns now, if known.
         """
         scope, said = scope_of(node), said or self.read(node)
         found = self.edges_of(said.pointers, scope, placeholders=options.placeholders)
@@ -188,7 +189,7 @@ class Deriver:
         gone = self.unmarked(said.pointers, scope, places)
         commands: list[Executable] = []
         if former is not None:
-            before = self.read(node, former)
+            before = self.read(node, former) if isinstance(former, str) else former
             edges = self.edges_of(before.pointers, scope, placeholders=False).links
             had = {(link.type, link.target) for link in edges}
             new, gone = new | (places - had), gone | (had - places)

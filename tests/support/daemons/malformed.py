@@ -150,6 +150,7 @@ BROKEN_FIELDS: Final[dict[str, Sequence[Any]]] = {
 
 _TIMES: Final = ("", "yesterday", "2026-13-01T00:00:00Z", "1969-12-31T00:00:00Z")
 BROKEN_PARAMETERS: Final[dict[str, Sequence[str]]] = {
+    "utc_offset": ("east", "1440", "-1440"),
     "all_spaces": ("perhaps",),
     "limit": ("", "0", "-1", "1001", "1.5", "many", "9" * 40),
     "number": ("", "0", "-1", "301", "1.5", "many"),
@@ -323,6 +324,7 @@ EXAMPLES: Final = {
     ),
     "PUT /v1/phones/{id}/spaces/{space_id}": Example("absent", refusal=404),
     "DELETE /v1/phones/{id}/spaces/{space_id}": Example("absent", refusal=404),
+    "GET /v1/phones/daily-notes": Example(query={"day": "2026-12-26"}),
     "GET /v1/phones/erasures": Example(),
     "GET /v1/phones/outbox": Example(refusal=403),
     "POST /v1/phones/outbox": Example(refusal=403),
