@@ -1,6 +1,7 @@
 """The app of a phone in Chromium: at home, in flight mode, and behind other routers."""
 
 import json
+import re
 import subprocess
 import time
 from collections.abc import Iterator
@@ -73,7 +74,7 @@ def sql(relay: Relay, statement: str):
 
 
 def are_left(entries: list[dict]) -> bool:
-    return [each.get("isLeft") for each in entries] == [True] * 3
+    return len(entries) >= 3 and all(each.get("isLeft") for each in entries)
 
 
 def has_text(key: str):
@@ -265,7 +266,7 @@ def test_what_is_caught_in_flight_mode_arrives_once(home: PhoneHome) -> None:
     phone.take_photo("The wheel\n- of #oak\n- 1742", picture)
     phone.open_kept()
     expect(page.locator(".cm-line")).to_contain_text(["of #oak", "1742"])
-    expect(page.get_by_role("img", name="image.png")).to_have_js_property(
+    expect(page.get_by_role("img", name="Pasted image")).to_have_js_property(
         "naturalWidth", 152
     )
     expect(page.locator(".phone-line")).to_contain_text(
@@ -296,7 +297,9 @@ def test_what_is_caught_in_flight_mode_arrives_once(home: PhoneHome) -> None:
         x["to"] for x in desk.api.get("/v1/edges", **{"from": first["key"]})["items"]
     ] == ["tag:rye"]
     second = node_called(desk.api, "The wheel")["key"]
-    assert home.text(second) == "- of #oak\n- 1742"
+    assert re.fullmatch(
+        r"- of #oak\n- 1742\n\n!\[\[Pasted image \d+\.png]]\n", home.text(second)
+    )
     wait_until(lambda: "tag:oak" in str(desk.api.get("/v1/edges", **{"from": second})))
     assert photo_of(desk.api, "The wheel") == picture["buffer"]
 
@@ -468,7 +471,7 @@ def test_a_share_is_kept_once_the_person_has_seen_it(home: PhoneHome) -> None:
 
     assert home.labels() == ["Water wheels"]
     key = node_called(home.desk.api, "Water wheels")["key"]
-    assert home.text(key) == "https://example.org/w"
+    assert home.text(key).startswith("https://example.org/w\n\n![[Pasted image ")
     assert photo_of(home.desk.api, home.labels()[0]) == picture["buffer"]
     assert phone.stored("shares") == []
 
@@ -544,7 +547,7 @@ def test_away_it_uses_the_relay_also_while_the_daemon_is_off(home: PhoneHome) ->
             relay,
             "SELECT count(*) FROM box_item WHERE position('sleeps' IN sealed) = 0",
         )
-        == 7
+        == 8
     )
     desk.start()
     wait_until(lambda: sql(relay, "SELECT count(*) FROM box_item") == 0, 60)

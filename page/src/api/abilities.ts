@@ -6,7 +6,10 @@ import type { NodeRef } from "./space.ts";
 export interface Outbox {
   change(
     node: NodeRef & { label: string },
-    to: { read: string; text: string } | { label: string; name?: string },
+    to:
+      | { read: string; text: string }
+      | { label: string; name?: string }
+      | { property: string; before: unknown; value: unknown },
   ): Promise<void>;
   /** Whether the daemon lacks something that was written here; with a node, of that one. */
   isOnlyHere(node?: NodeRef): boolean;
@@ -25,7 +28,7 @@ export interface Abilities {
   canStreamFiles: boolean;
   hasCommandLine: boolean;
   hasKeyboard: boolean;
-  /** Enter saves a new thought at once and stays in the field, without waiting for search hits. */
+  /** A button saves a new thought at once, without waiting for search hits. Enter begins a new line. */
   hasQuickCapture: boolean;
   /** Edits go through it. Without one, texts are edited live over a WebSocket. */
   outbox: Outbox | null;

@@ -18,6 +18,9 @@ const CREATED = 201;
 const ACCEPTED = 202;
 /** A phone holds a whole file in its memory, to send it or to show it. */
 export const MOST_ON_PHONE = 32 * 1024 * 1024;
+const MOST_LETTERS = 40; // of the name of a file
+
+let lastNamed = 0;
 
 /** What a node of the type `file` says about its file. */
 export interface FileOfNode {
@@ -59,6 +62,24 @@ export function waysToShow(type: string): "picture" | "sound" | "film" | "name" 
 export function viewerFor(node: Pick<VaultNode, "type" | "metadata" | "label" | "space">): "pdf" | "canvas" | null {
   const file = fileOf(node);
   return file && (file.type === "application/pdf" ? "pdf" : /\.canvas$/i.test(node.label) ? "canvas" : null);
+}
+
+/** Returns a name that no other file has, as Obsidian makes them: a link finds a file by its name alone. */
+function nameFor({ name }: File): string {
+  lastNamed = Math.max(Date.now(), lastNamed + 1000);
+  const time = new Date(lastNamed - new Date().getTimezoneOffset() * 60_000).toISOString().replace(/\D/g, "").slice(0, 14);
+  const [, stem = "", ending = ""] = /^(.*?)(\.\w+)?$/s.exec(name.normalize("NFC")) ?? [];
+  const plain = [...stem.replace(/[[\]|#^\\/:*?"<>%\p{Cc}]+/gu, " ").replace(/^[\s.]+/, "")].slice(0, MOST_LETTERS).join("").trim();
+  return `${plain === "" || plain === "image" ? "Pasted image" : plain} ${time}${ending}`;
+}
+
+export function uniquelyNamed(file: File): File {
+  return new File([file], nameFor(file), { type: file.type });
+}
+
+/** Returns the Markdown that shows some files. */
+export function embedsOf(files: readonly File[]): string {
+  return files.map(({ name }) => `![[${name}]]`).join(" ");
 }
 
 /** Stores a file, and links it to a thought, unless it has it already. */

@@ -2,6 +2,7 @@
 
 import { signal } from "@preact/signals";
 import { useContext, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { abilities } from "../api/abilities.ts";
 import type { VaultNode } from "../api/space.ts";
 import { Holders } from "./holders.tsx";
 import { FoldButton } from "../shell/fold.tsx";
@@ -12,6 +13,7 @@ import { remembered } from "../shell/remembered.ts";
 import { save } from "../shell/saving.tsx";
 import { tellUndoable } from "../shell/undo.ts";
 import { canEdit } from "../api/spaces.ts";
+import { texts } from "../texts/texts.ts";
 import { keptHolders, votesCounted } from "./kept_votes.ts";
 import { changeProperty } from "./property_changes.ts";
 import { Value } from "./property_fields.tsx";
@@ -70,7 +72,12 @@ function PropertyList({ node }: { node: VaultNode }) {
   const remove = async (name: string) => {
     await changeProperty(node, name, null);
     adding.current?.querySelector("button")?.focus();
-    await tellUndoable(node.space, words.removed(name));
+    if (abilities.outbox) {
+      const run = () => changeProperty({ ...node, metadata: {} }, name, metadata[name]);
+      tell(words.removed(name), { name: texts.common.undo, run, isUndo: true });
+    } else {
+      await tellUndoable(node.space, words.removed(name));
+    }
   };
   const end = () => {
     setAdding(false);

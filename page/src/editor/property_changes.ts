@@ -2,9 +2,10 @@
 //
 // The file of a note is written from those. If they stayed, it would get its old property back.
 
+import { abilities } from "../api/abilities.ts";
 import { Problem, ask } from "../api/client.ts";
 import type { NamedNode } from "../api/schema.ts";
-import type { NodeRef } from "../api/space.ts";
+import type { NodeRef, VaultNode } from "../api/space.ts";
 import { type Command, refusalIn, sendBatch, tagging } from "../actions/steps.ts";
 import { loadMessages } from "../texts/messages.ts";
 import { countEdit } from "../actions/pulses.ts";
@@ -16,7 +17,12 @@ const MOST_LINKS = 1000;
 type Properties = Record<string, unknown>;
 
 /** Null removes the property. All is one step, for undo. */
-export async function changeProperty({ space, key }: NodeRef, name: string, value: unknown): Promise<void> {
+export async function changeProperty(node: VaultNode, name: string, value: unknown): Promise<void> {
+  const { space, key } = node;
+  if (abilities.outbox) {
+    await abilities.outbox.change(node, { property: name, before: node.metadata[name] ?? null, value });
+    return countEdit(node);
+  }
   const { metadata } = await ask("GET /v1/nodes/{key}", { space, path: { key } });
   const label = name === "title" && value !== null && value !== "" ? { label: String(value) } : {};
   const links = await linkChanges({ space, key }, metadata, name, value);

@@ -61,7 +61,11 @@ export function StatusLine() {
 }
 
 /** The home screen lists these conflicts. Text that did not reach a space is only in the attention list. */
-const isInNote = ({ messages }: AttentionDocument) => !messages?.cause?.code.endsWith("not_shared");
+function isInNote({ messages }: AttentionDocument): boolean {
+  const code = messages?.cause?.code ?? "";
+  const isDuplicate = /\.(?:edited_while_moved|moved_twice)$/.test(code); // a phone has no card for it
+  return !code.endsWith("not_shared") && (abilities.canAdminister || !isDuplicate);
+}
 
 function Reminder({ text, to }: { text: string; to: VaultPlace }) {
   return (

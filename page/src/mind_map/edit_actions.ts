@@ -116,7 +116,8 @@ export function useClipboard(editing: Editing, view: View): void {
   latest.current = view;
   useLayoutEffect(() => {
     const onEvent = (event: ClipboardEvent) => {
-      if (!hasTreeFocus() || (!canEdit(view.space) && event.type !== "copy")) {
+      const mayEdit = canEdit(view.space) && !editing.map.isLocked;
+      if (!hasTreeFocus() || (!mayEdit && event.type !== "copy")) {
         return;
       }
       event.preventDefault();

@@ -1,18 +1,19 @@
 // Carries the page's requests on a phone: into the outbox, over the link, or to what is kept.
 
 import type { SpaceId } from "../api/space.ts";
+import { dailyNote } from "./daily_notes.ts";
 import { addressIn, partsOfAddress } from "./in_space.ts";
-import { READ, keep, madeNode } from "./kept.ts";
+import { READ, WAITING_FILE, keep, madeNode } from "./kept.ts";
 import { SPACES, spacesAnswer } from "./kept_spaces.ts";
 import type { Link } from "./link.ts";
 import { link, send } from "./linking.ts";
-import { WAITING_FILE, noteAnswer, otherAnswer, readAnswer, shownNotes } from "./offline.ts";
+import { noteAnswer, otherAnswer, readAnswer, shownNotes } from "./offline.ts";
 import { add, capture, fileEntry, waitingFor } from "./outbox.ts";
 import { words } from "./texts.ts";
 import { broken } from "./wires.ts";
 
 const OF_NODE = /^\/v1\/nodes\/([^/?]+)([^?]*)/;
-const NOT_KEPT = /^\/v1\/(?:search|undo|conflicts|nodes\?.*order=|nodes\/[^/]+\/(?:completions|markdown)|circles\/[^/]+\/preview)/;
+const NOT_KEPT = /^\/v1\/(?:search|undo|conflicts|tree\?tree=(?:folder|tag)|nodes\?.*order=|nodes\/[^/]+\/(?:completions|markdown)|circles\/[^/]+\/preview)/;
 
 /** Without its database, the phone has no cache either: the request fails as it does offline. */
 export function carry(address: string, request: RequestInit): Promise<Response> {
@@ -30,6 +31,10 @@ async function answerTo(named: string, request: RequestInit): Promise<Response> 
     const thought = JSON.parse(request.body as string);
     const node = madeNode(await capture(space, thought), thought.text, new Date().toISOString());
     return Response.json({ node: { ...node, body: Boolean(thought.body) } }, { status: 201 });
+  }
+  if (request.method === "POST" && address === "/v1/daily-notes") {
+    const away = async () => Response.json((await dailyNote(space, JSON.parse(request.body as string).day)) ?? (await Promise.reject(broken())));
+    return overLink(space, address, request).catch(whenAway(away));
   }
   const [, name, part = ""] = OF_NODE.exec(address) ?? [];
   const key = name === undefined ? null : decodeURIComponent(name);
@@ -74,8 +79,12 @@ async function keeping(space: SpaceId, address: string, request: RequestInit, no
 
 /** What other spaces add to an answer would outlast an erasure there, and the phone's access to them. */
 async function ownPart(address: string, response: Response): Promise<Response> {
-  const isMixed = /^\/(?:backlinks|meant)$/.test(OF_NODE.exec(address)?.[2] ?? "");
-  return isMixed ? Response.json({ ...(await response.json()), elsewhere: undefined }) : response;
+  const part = OF_NODE.exec(address)?.[2];
+  if (part !== "/backlinks" && part !== "/meant") {
+    return response;
+  }
+  const { elsewhere, ...own } = await response.json();
+  return Response.json(part === "/meant" && elsewhere ? {} : own); // not "no note has this name"
 }
 
 async function overLink(space: SpaceId, address: string, request: RequestInit): Promise<Response> {

@@ -40,11 +40,25 @@ export function hasOperators(asked: string): boolean {
   return OPERATOR.test(asked);
 }
 
-/** Returns the key of the one note that a link names: by the end of its path, or else by its title. */
+const plain = (path: string) => path.normalize("NFC").toLowerCase().replace(/\.md$/, "");
+
+/** Returns the file that Obsidian finds for a link in the file `from`. All paths begin with a source. */
+export function nearestFile<File extends { path: string }>(files: readonly File[], name: string, from: string): File | undefined {
+  const folder = plain(from).split("/").slice(0, -1);
+  const steps = plain(name).split("/").filter((each) => each !== "." && each !== "");
+  const end = steps.filter((each) => each !== "..").join("/");
+  const start = name.startsWith(".") ? folder.slice(0, Math.max(1, folder.length - steps.lastIndexOf("..") - 1)) : folder.slice(0, 1);
+  const rank = ({ path }: File) =>
+    [`${start.join("/")}/${end}/`, `${folder.join("/")}/`, `${folder[0]}/`, ""].findIndex((each) => `${plain(path)}/`.startsWith(each));
+  const fitting = files.filter(({ path }) => `/${plain(path)}`.endsWith(`/${end}`));
+  return fitting.sort((a, b) => rank(a) - rank(b) || a.path.length - b.path.length)[0];
+}
+
+/** Returns the key of the one note that has a name as its key, or else as its title or an alias. */
 export function called(notes: readonly Note[], name: string): string | undefined {
-  const plain = (path: string) => `/${path.normalize("NFC").toLowerCase().replace(/^(?:\.{0,2}\/)+|\.md$/g, "")}`;
-  const byPath = notes.filter(({ node }) => plain(node.source?.item ?? node.key).endsWith(plain(name)));
-  const [only, ...others] = byPath.length > 0 ? byPath : notes.filter(({ node }) => plain(node.label) === plain(name));
+  const namesOf = ({ node }: Note) => [node.label, node.metadata["aliases"] ?? []].flat().map((each) => plain(String(each)));
+  const byKey = notes.filter(({ node }) => plain(node.key) === plain(name));
+  const [only, ...others] = byKey.length > 0 ? byKey : notes.filter((each) => namesOf(each).includes(plain(name)));
   return others.length === 0 ? only?.node.key : undefined;
 }
 

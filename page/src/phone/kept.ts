@@ -4,17 +4,28 @@
 import { signal } from "@preact/signals";
 import type { IDBPTransaction } from "idb";
 import { paced } from "../api/pace.ts";
-import type { ErasureTagDocument, NodeDocument } from "../api/schema.ts";
+import type { EdgeDocument, ErasureTagDocument, NodeDocument } from "../api/schema.ts";
 import type { SpaceId } from "../api/space.ts";
+import { namesIn } from "../editor/property_values.ts";
 import { fileNameOf } from "../shell/reading.ts";
 import { addressIn, partsOfName, storedName } from "./in_space.ts";
 import type { Link } from "./link.ts";
 import { DURABLE, type Entry, type Note, type Stores, database } from "./storage.ts";
+import { tagsAfter } from "./stored_tree.ts";
+import { localDay, whereabouts } from "../tree/whereabouts.ts";
 
 /** Of the size, notes may take this part; the land, pictures and other answers get the rest. */
 const FOR_NOTES = 0.75;
 const MOST_LISTED = 1000;
+/** More would hardly fit, with their texts. */
+const NOTES_PER_MEGABYTE = 100;
+const TAGS_PER_NOTE = 5;
 const ALIVE = 100;
+const PREPARED_MS = 600_000;
+export const COMING_DAYS = "/v1/phones/daily-notes";
+export const UNFILED = `/v1/tree?tree=unfiled&limit=${MOST_LISTED}`;
+/** Stands for the hash of a file that was added on the phone, with the number of its entry. */
+export const WAITING_FILE = "/v1/files/waiting-";
 export const READ = "/v1/nodes/read";
 const FROM_DAEMON = ["pairing", "notes", "answers", "numbers"] as const;
 
@@ -72,18 +83,52 @@ function withKey(note: Note, key: string): Note {
 }
 
 /** Returns a note as it is after an entry. */
-export function after(note: Note | undefined, { kind, key, label, name, time, text }: Entry): Note {
+export function after(note: Note | undefined, entry: Entry): Note {
+  const { kind, key, label, name, time, text, shown } = entry;
   const at = new Date(time).toISOString();
-  const node = note?.node ?? madeNode(key, label, at);
-  const written = kind === "thought" ? "" : (text ?? note?.text);
+  const begun = shown && { metadata: shown.metadata, ...(shown.source && { source: shown.source }), type: "note" };
+  const node = { ...(note?.node ?? madeNode(key, label, at)), ...begun, ...(note && propertyChange(note.node, entry)) };
+  const written = kind === "thought" ? "" : (shown?.body ?? text ?? note?.text);
   const { source } = node;
   const renamed = name && source && fileNameOf(node) ? { source: { ...source, item: `${source.item.replace(/[^/]+$/, "")}${name}.md` } } : { label };
   return {
     ...note,
     ...(written === undefined ? {} : { text: written }),
     node: { ...node, ...(kind === "label" && renamed), updated_at: at, body: node.body || Boolean(written) },
+    tags: tagsAfter(note?.tags ?? [], ...taggedParts(entry)),
     rank: time,
   };
+}
+
+function propertyChange(node: NodeDocument, { property, value = null }: Entry): Partial<NodeDocument> {
+  if (property === undefined) {
+    return {};
+  }
+  const { [property]: _, ...others } = node.metadata;
+  const isTitle = property === "title" && value !== null && value !== "";
+  return { metadata: value === null ? others : { ...node.metadata, [property]: value }, ...(isTitle && { label: String(value) }) };
+}
+
+/** Returns the text that an entry replaces, and the new one, as far as they can have tags. */
+function taggedParts({ kind, label, read = "", text = "", property, before, value }: Entry): [string, string] {
+  return property === undefined ? [read, kind === "thought" ? label : text] : [namesIn(property, before), namesIn(property, value)];
+}
+
+/** Returns the node that stands for the file of an entry. */
+export function fileNode({ number, time, file, name = "" }: Entry): NodeDocument {
+  const hash = `waiting-${number}`;
+  const metadata = { file: { hash, size: file?.size, type: file?.type } };
+  return { ...madeNode(hash, name, new Date(time).toISOString()), type: "file", metadata };
+}
+
+/** Returns the files that were added to a note on this phone, and that the daemon has. */
+export async function sentFiles(space: SpaceId, key: string): Promise<NodeDocument[]> {
+  return JSON.parse((await (await keptAnswer(space, WAITING_FILE + key))?.text()) ?? "[]");
+}
+
+async function keepSentFile(space: SpaceId, entry: Entry): Promise<void> {
+  await keep(space, WAITING_FILE + entry.number, new Response(entry.file), null);
+  await keep(space, WAITING_FILE + entry.key, Response.json([...(await sentFiles(space, entry.key)), fileNode(entry)]), null);
 }
 
 export function madeNode(key: string, label: string, at: string): NodeDocument {
@@ -94,6 +139,7 @@ export function madeNode(key: string, label: string, at: string): NodeDocument {
 /** Notes that the daemon has an entry, so that the phone goes on showing it. */
 export async function noteTaken(entry: Entry): Promise<void> {
   const space = entry.space ?? null;
+  await (entry.file && keepSentFile(space, entry).catch(() => undefined)); // a full phone keeps fewer pictures
   return put(space, { ...after((await keptNotes(space)).get(entry.key), entry), textOf: "" });
 }
 
@@ -119,16 +165,23 @@ export async function keptAnswer(space: SpaceId, address: string): Promise<Blob 
 export async function refresh(link: Link, space: SpaceId, days: number | null): Promise<void> {
   const began = Date.now();
   await followErasures(link, space);
+  const prepared = await (await database()).get("answers", storedName(space, COMING_DAYS));
+  if (days === null || began - (prepared?.time ?? 0) > PREPARED_MS) {
+    await prepareDailyNotes(link, space).catch(() => undefined); // then a day begins without its template
+  }
   const notes = await keptNotes(space);
   const list = async (path: string, request?: RequestInit): Promise<NodeDocument[]> =>
     (await (await answerOf(link, addressIn(space, path), request)).json()).items;
   const last = await (await database()).get("numbers", storedName(space, "keptAt"));
   const since = days !== null && last ? `&since=${new Date(last - days * 86_400_000).toISOString()}` : "";
-  const [pins, alive, recent] = await Promise.all([
+  const most = Math.max(MOST_LISTED, NOTES_PER_MEGABYTE * megabytes.value);
+  const [pins, alive, recent, tagged] = await Promise.all([
     list("/v1/pins"),
     list(`/v1/nodes?order=energy&written=true&limit=${ALIVE}`),
-    list(`/v1/nodes?order=updated&written=true&limit=${MOST_LISTED}${since}`),
+    pagesOf<NodeDocument>(link, addressIn(space, `/v1/nodes?order=updated&written=true${since}`), most),
+    pagesOf<EdgeDocument>(link, addressIn(space, "/v1/edges?type=tagged"), TAGS_PER_NOTE * most),
   ]);
+  await keep(space, UNFILED, await answerOf(link, addressIn(space, UNFILED)), null);
   await keep(space, "/v1/pins", Response.json({ items: pins }), null);
   // This tells which notes are gone, and gives the land its names.
   const present: NodeDocument[] = [];
@@ -145,8 +198,33 @@ export async function refresh(link: Link, space: SpaceId, days: number | null): 
     const rank = Math.max(fresh.get(node.key)?.rank ?? 0, alive.includes(node) ? began : Date.parse(node.updated_at));
     fresh.set(node.key, { ...fresh.get(node.key), node, rank, isPinned: pins.includes(node) });
   }
-  await fill(link, space, [...fresh.values()]);
+  const tagsByKey = new Map<string, string[]>();
+  tagged.forEach(({ from, to }) => tagsByKey.set(from, [...(tagsByKey.get(from) ?? []), to]));
+  const withTags = (note: Note): Note => {
+    const tags = tagsByKey.get(note.node.key) ?? [];
+    return String(tags) === String(note.tags ?? []) ? note : { ...note, tags };
+  };
+  await fill(link, space, [...fresh.values()].map(withTags));
   await noteFresh(space, began);
+}
+
+/** Keeps the daily notes of the next days, as the daemon would make them. */
+async function prepareDailyNotes(link: Link, space: SpaceId): Promise<void> {
+  const { utc_offset, languages } = whereabouts();
+  const query = new URLSearchParams({ day: localDay(), utc_offset: String(utc_offset), language: languages[0] ?? "en" });
+  await keep(space, COMING_DAYS, await answerOf(link, addressIn(space, `${COMING_DAYS}?${query}`)), null);
+}
+
+/** Returns the items of a list, up to about `most`. */
+async function pagesOf<Item>(link: Link, path: string, most: number): Promise<Item[]> {
+  const all: Item[] = [];
+  for (let cursor: string | null = ""; cursor !== null && all.length < most; ) {
+    const address = `${path}&limit=${MOST_LISTED}${cursor && `&cursor=${encodeURIComponent(cursor)}`}`;
+    const page: { items: Item[]; next: string | null } = await (await answerOf(link, address)).json();
+    all.push(...page.items);
+    cursor = page.next;
+  }
+  return all;
 }
 
 /** Drops all kept answers of a space if something was erased since the last time: any list or picture may show it. */
@@ -181,7 +259,7 @@ async function fill(link: Link, space: SpaceId, wanted: Note[]): Promise<void> {
     }
     if (notes.get(key) === old && note !== old) {
       notes.set(key, note); // unless it was opened or written meanwhile
-      await (note.textOf === old?.textOf && note.isPinned === old?.isPinned ? null : put(space, note));
+      await (old && stateOf(note) === stateOf(old) ? null : put(space, note));
     }
   }
   await trim(space);
@@ -264,6 +342,8 @@ async function answerOf(link: Link, path: string, request?: RequestInit): Promis
   return response.ok ? response : Promise.reject(new TypeError("The daemon has refused."));
 }
 
+/** A note is stored anew if this changes; its energy alone does not count. */
+const stateOf = ({ textOf, isPinned, tags, node }: Note) => JSON.stringify([textOf, isPinned, tags, node.source]);
 const byRank = (a: Note, b: Note) => Number(b.isPinned ?? 0) - Number(a.isPinned ?? 0) || b.rank - a.rank;
 const sizes = new WeakMap<NodeDocument, number>();
 

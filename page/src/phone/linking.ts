@@ -2,6 +2,7 @@
 
 import { computed, signal } from "@preact/signals";
 import { isReachable } from "../api/client.ts";
+import type { DaemonEvent } from "../api/event_stream.ts";
 import { deliver, atEvents } from "../api/events.ts";
 import { session } from "../api/session.ts";
 import type { SpaceId } from "../api/space.ts";
@@ -127,7 +128,7 @@ async function use(made: Link, first: Standing, name: Way): Promise<void> {
   let spacesAt = 0;
   retryRefused();
   const stop = atEvents((event) => {
-    const isChanged = (space: SpaceId) => ofSpace(space, (each) => changesNodes()(each) || erases(each))(event);
+    const isChanged = (space: SpaceId) => ofSpace(space, (each) => changesNodes()(each) || erases(each) || isTagging(each))(event);
     isFresh.forEach((_, space) => (event.type === "lost" || isChanged(space)) && isFresh.set(space, false));
   });
   const stayFresh = async () => {
@@ -142,7 +143,8 @@ async function use(made: Link, first: Standing, name: Way): Promise<void> {
       }
       for (const space of vaultSpaces.value) {
         if (!isFresh.get(space)) {
-          const days = isFresh.has(space) ? 1 : LATE_DAYS;
+          // An imported note can be of any age. Only a direct link is cheap enough to list all.
+          const days = isFresh.has(space) ? 1 : name === "door" ? null : LATE_DAYS;
           isFresh.set(space, true);
           await refresh(made, space, days).catch(() => isFresh.delete(space));
         } else if (!made.isStale) {
@@ -155,6 +157,10 @@ async function use(made: Link, first: Standing, name: Way): Promise<void> {
   await running;
   stop();
   [link.value, way.value, isReachable.value] = [null, "trying", false];
+}
+
+function isTagging({ type, to }: DaemonEvent): boolean {
+  return type.startsWith("edge.") && Boolean(to?.startsWith("tag:"));
 }
 
 /** Notes where the daemon is. It may be away from home, so its former addresses stay. */

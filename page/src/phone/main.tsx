@@ -33,7 +33,7 @@ setAbilities({
   hasKeyboard: false,
   hasQuickCapture: true,
   outbox: {
-    change: ({ space, key, label }, to) => add(space, [{ kind: "text" in to ? "text" : "label", key, label, ...to }]),
+    change: ({ space, key, label }, to) => add(space, [{ kind: "text" in to ? "text" : "property" in to ? "property" : "label", key, label, ...to }]),
     isOnlyHere: (node) => allWaiting.value.some((each) => !node || isSameNode(node, each)),
     onlyHereText: words.onlyHere,
   },

@@ -1,16 +1,18 @@
 // Answers requests to the API from what the phone keeps, and from its outbox.
 
-import type { NodeDocument, ShownNode } from "../api/schema.ts";
+import type { LinkCompletion, MeantDocument, Neighbour, NodeDocument, ShownNode, TreeEntry } from "../api/schema.ts";
 import type { SpaceId } from "../api/space.ts";
-import { hashOf } from "../shell/address.ts";
+import { isInVault, pathInVault, vaultSpaces } from "../api/spaces.ts";
+import { decoded, hashOf } from "../shell/address.ts";
+import { nameOf } from "../shell/reading.ts";
 import { ATTACHMENT } from "../editor/file.ts";
-import { called, found, hasOperators } from "./finding.ts";
-import { READ, after, keptAnswer, keptNotes, madeNode } from "./kept.ts";
+import { called, found, hasOperators, nearestFile } from "./finding.ts";
+import { READ, UNFILED, WAITING_FILE, after, fileNode, keptAnswer, keptNotes, madeNode, sentFiles } from "./kept.ts";
 import { waitingFor } from "./outbox.ts";
 import type { Note } from "./storage.ts";
+import { inFolder, withTag } from "./stored_tree.ts";
 
-/** Stands for the hash of a file that is in the outbox, with the number of its entry. */
-export const WAITING_FILE = "/v1/files/waiting-";
+const MOST_COMPLETIONS = 7;
 
 /** Returns the kept notes, with all that was written on the phone since. */
 export async function shownNotes(space: SpaceId): Promise<Map<string, Note>> {
@@ -43,12 +45,30 @@ export async function otherAnswer(space: SpaceId, address: string, key: string |
     const worth = (node: NodeDocument) => (query["order"] === "energy" ? node.energy.atp : Date.parse(node.updated_at));
     return page(nodes.sort((a, b) => worth(b) - worth(a)));
   }
+  const { tree, below = "", prefix = "" } = query;
+  if (path === "/v1/nodes" && prefix.startsWith("tag:")) {
+    const tags = new Set([...(await shownNotes(space)).values()].flatMap(({ tags = [] }) => tags));
+    return page([...tags].filter((each) => each.startsWith(prefix)).sort().map((each) => madeNode(each, each.replace("tag:", "#"), "")));
+  }
+  if (path === "/v1/tree" && (tree === "folder" || tree === "tag")) {
+    return page((tree === "tag" ? withTag : inFolder)([...(await shownNotes(space)).values()], below));
+  }
+  if (path === "/v1/tree" && tree === "unfiled" && below === "") {
+    return page(await unfiled(space));
+  }
+  if (path.endsWith("/completions")) {
+    return page(await completions(space, key ?? "", query["q"] ?? ""));
+  }
   const body = waitingFor(space).find(({ number }) => path === WAITING_FILE + number)?.file ?? (await keptAnswer(space, address));
   if (path.endsWith("/neighbours") && query["type"] === ATTACHMENT) {
-    return page([...(body ? JSON.parse(await body.text()).items : []), ...waitingFiles(space, key)]);
+    const listed = body ? JSON.parse(await body.text()).items : [];
+    return page([...listed, ...(await ownFiles(space, key ?? "", listed))]);
   }
-  const meant = path.endsWith("/meant") && called([...(await shownNotes(space)).values()], query["name"] ?? "");
-  return body ? new Response(body) : meant ? Response.json({ key: meant }) : undefined;
+  if (path.endsWith("/meant")) {
+    const answer = await meant(space, key ?? "", query["name"] ?? "", JSON.parse((await body?.text()) ?? "{}"));
+    return answer && Response.json(answer);
+  }
+  return body && new Response(body);
 }
 
 /** Returns those of the kept notes that the land or a bookmark names. */
@@ -66,10 +86,53 @@ function fits(node: NodeDocument, { since, until, type, network }: Record<string
   return !isOutside && (type ?? node.type) === node.type && (network ?? node.network) === node.network;
 }
 
-function waitingFiles(space: SpaceId, of: string | null): { node: NodeDocument }[] {
-  return waitingFor(space).flatMap(({ key, number, time, file, name = "" }) => {
-    const hash = `waiting-${number}`;
-    const metadata = { file: { hash, size: file?.size, type: file?.type } };
-    return key === of && file ? [{ node: { ...madeNode(hash, name, new Date(time).toISOString()), type: "file", metadata } }] : [];
+/** Returns the files that were added to a note on the phone, unless they are `listed` or were taken out of its text. */
+async function ownFiles(space: SpaceId, of: string, listed: readonly Neighbour[]): Promise<{ node: NodeDocument }[]> {
+  const text = (await shownNotes(space)).get(of)?.text ?? "";
+  const sent = (await sentFiles(space, of)).filter(({ label }) => text.includes(label));
+  const waiting = waitingFor(space).filter(({ key, file }) => key === of && file).map(fileNode);
+  return [...sent.filter(({ label }) => !listed.some(({ node }) => node.label === label)), ...waiting].map((node) => ({ node }));
+}
+
+/** Returns the kept notes of a space whose names fit what was typed after `[[` in the note `from`. */
+async function completions(space: SpaceId, from: string, typed: string): Promise<LinkCompletion[]> {
+  const notes = [...(await shownNotes(space)).values()].filter(({ node }) => node.key !== from);
+  const nodes = typed === "" ? notes.sort((a, b) => b.rank - a.rank) : found(notes, typed).filter(({ found_in }) => found_in === "label");
+  const named = nodes.slice(0, MOST_COMPLETIONS).map(async ({ node }) => {
+    const isClear = (await meant(space, from, nameOf(node), {}))?.key === node.key;
+    return { node, name: isClear ? nameOf(node) : (node.source?.item.replace(/\.md$/i, "") ?? node.key) };
   });
+  return Promise.all(named);
+}
+
+/** Returns the notes and mind maps without a file, with those that were made on the phone since. */
+async function unfiled(space: SpaceId): Promise<TreeEntry[]> {
+  const listed: TreeEntry[] = JSON.parse((await (await keptAnswer(space, UNFILED))?.text()) ?? "{}").items ?? [];
+  const made = [...(await shownNotes(space)).values()].map(({ node }) => node).filter(({ version, source }) => version === 0 && !source);
+  const added = made.filter(({ key }) => !listed.some((each) => each.key === key));
+  return [...listed, ...added.map(({ key, label }) => ({ name: label, key, below: key, count: 0, is_empty: false }))];
+}
+
+/**
+ * Returns what a link in the note `from` means, also in another space of its vault.
+ * `last` is the daemon's last answer. Without it, a name that no kept note has is not known to be free.
+ */
+async function meant(space: SpaceId, from: string, name: string, last: Partial<MeantDocument>): Promise<MeantDocument | undefined> {
+  const own = await shownNotes(space);
+  if (last.key && own.has(last.key)) {
+    return { key: last.key };
+  }
+  const isOfVault = (each: SpaceId) => each === null || isInVault(each);
+  const filesIn = async (space: SpaceId) =>
+    [...(await shownNotes(space)).values()].flatMap(({ node: { key, source } }) =>
+      source ? [{ space, key, path: pathInVault(space, `${source.name}/${source.item}`) }] : [],
+    );
+  const files = (await Promise.all((isOfVault(space) ? vaultSpaces.value.filter(isOfVault) : [space]).map(filesIn))).flat();
+  const writer = files.find((each) => each.space === space && each.key === from);
+  const file = nearestFile(files, decoded(name), writer?.path ?? "");
+  if (file && file.space !== space) {
+    return { key: null, elsewhere: { space: file.space ?? "", key: file.key, personal: file.space === null } };
+  }
+  const key = file?.key ?? called([...own.values()].filter(({ node }) => node.type !== "placeholder"), name) ?? last.key;
+  return key === undefined ? undefined : { key };
 }

@@ -8,7 +8,7 @@ import { Problem } from "../api/client.ts";
 import { deliver } from "../api/events.ts";
 import type { ThoughtContent } from "../api/schema.ts";
 import type { SpaceId } from "../api/space.ts";
-import { MOST_ON_PHONE } from "../editor/file.ts";
+import { MOST_ON_PHONE, embedsOf, uniquelyNamed } from "../editor/file.ts";
 import { addressIn } from "./in_space.ts";
 import { noteTaken } from "./kept.ts";
 import type { Link } from "./link.ts";
@@ -61,7 +61,7 @@ export async function readOutbox(): Promise<void> {
 
 /** Stores entries in place of a share, all or none; throws a `Problem`. Edits that were not sent yet become one. */
 export async function add(space: SpaceId, made: NewEntry[], share?: number): Promise<void> {
-  if (made.some(({ label, text }) => utf8(text ?? label).length > MOST_TEXT_BYTES)) {
+  if (made.some(({ label, text, value }) => utf8(text ?? JSON.stringify(value) ?? label).length > MOST_TEXT_BYTES)) {
     throw new Problem(words.tooLarge, 413);
   }
   const refuse = (): never => {
@@ -111,8 +111,18 @@ export async function capture(space: string | null, { text: label, body }: Thoug
   // Later members of a shared space would read the words of a key.
   const key = newKey(space === null ? label : "", crypto.getRandomValues(new Uint8Array(5)));
   const written: NewEntry[] = body ? [{ kind: "text", key, label, read: "", text: body }] : [];
-  await add(space, [{ kind: "thought", key, label }, ...written, ...(await Promise.all(files.map((file) => fileEntry(key, label, file, file.name))))], share);
+  // The files come before the text, whose embeds would else get placeholders.
+  const attached = await Promise.all(files.map((file) => fileEntry(key, label, file, file.name)));
+  await add(space, [{ kind: "thought", key, label }, ...attached, ...written], share);
   return key;
+}
+
+/** Stores a new thought whose text embeds some files, and returns its key. */
+export function captureWithFiles(space: SpaceId, { text, body }: ThoughtContent, files: readonly File[], share?: number): Promise<string> {
+  const named = files.map(uniquelyNamed);
+  // A line follows, so that the caret does not turn the picture into its name.
+  const parts = [body, named.length > 0 && `${embedsOf(named)}\n`];
+  return capture(space, { text, body: parts.filter(Boolean).join("\n\n") }, named, share);
 }
 
 /** Hands all entries in, and removes each when the daemon has it. */
@@ -279,7 +289,7 @@ function note(entry: Entry): void {
 
 /** Only the first bytes differ between two calls, so the parts of two tries fit together. */
 async function sentBytes(pairing: Pairing, number: number): Promise<Bytes> {
-  const { file, isSent: _, isLeft: __, ...said } = await mark(number, { isSent: true });
+  const { file, shown: _shown, isSent: _, isLeft: __, ...said } = await mark(number, { isSent: true });
   const content = await file?.arrayBuffer().catch((error: Error) => {
     said.name = words.lost(said.name ?? ""); // the browser has lost it; what follows must not wait for ever
     return error.name === "NotFoundError" ? undefined : Promise.reject(error);

@@ -48,7 +48,7 @@ function PairingScreen({ given }: { given: string | null }) {
       {step === "scanning" && <Scanner onText={begin} onFailure={() => fail(words.noCamera)} />}
       <div hidden={step === "calling"}>
         {trouble && <p class="error-line" role="alert">{trouble}</p>}
-        {count > 0 && <p>{`${words.waiting(count)} ${words.sentLater}`}</p>}
+        {count > 0 && <p>{`${words.waiting(count)} ${words.sentLater(count)}`}</p>}
         {!isInstalled && !isTooEarly && <p class="soft">{words.install}</p>}
         {given && <Button kind={isTooEarly ? "quiet" : "main"} onClick={() => begin(given)}>{words.pairWith(codeIn(given)?.addresses[0] ?? "")}</Button>}
         <Button kind={given ? "quiet" : "main"} onClick={() => setStep("scanning")}>{words.scan}</Button>

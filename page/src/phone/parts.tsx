@@ -11,7 +11,7 @@ import { ago, texts } from "../texts/texts.ts";
 import { storedName } from "./in_space.ts";
 import { firstKeptAt, keptAt } from "./kept.ts";
 import { way } from "./linking.ts";
-import { allWaiting, capture, refusals } from "./outbox.ts";
+import { allWaiting, captureWithFiles, refusals } from "./outbox.ts";
 import { outdated } from "./protocol.ts";
 import { type Share, database } from "./storage.ts";
 import { words } from "./texts.ts";
@@ -72,7 +72,7 @@ export function Photo({ space, text, onKept }: { space: SpaceId; text: string; o
     const files = [...(currentTarget.files ?? [])];
     currentTarget.value = ""; // the next photo may have the same name
     const label = text || words.photoOf(new Date().toLocaleString(texts.language, { dateStyle: "medium", timeStyle: "short" }));
-    void attempt(async () => files.length > 0 && onKept(await capture(space, newThought(label), files)));
+    void attempt(async () => files.length > 0 && onKept(await captureWithFiles(space, newThought(label), files)));
   };
   return (
     <>
@@ -96,7 +96,7 @@ function Shared() {
   const [number, { text, files }] = next;
   const names = files.map(({ name }) => name).join(", ");
   const answer = async (isKept: boolean) => {
-    const key = isKept && (await capture(null, newThought(text || names), files, number));
+    const key = isKept && (await captureWithFiles(null, newThought(text || names), files, number));
     await (await database()).delete("shares", number);
     await look();
     return key && tellKept(null, key);

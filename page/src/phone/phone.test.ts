@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import type { NodeDocument } from "../api/schema.ts";
 import { codeIn } from "./code.ts";
-import { called, found, hasOperators } from "./finding.ts";
+import { called, found, hasOperators, nearestFile } from "./finding.ts";
 import { newKey, wellFormed } from "./new_keys.ts";
 
 const note = (label: string, text: string, updated_at = "2026") => ({ node: { label, updated_at } as NodeDocument, text, rank: 0 });
@@ -56,9 +56,17 @@ test("an excerpt stays text, and marks words in any form", () => {
   assert.equal(hit?.highlight, "&lt;mark&gt; <mark>İstanbul</mark>, <mark>Café</mark> &amp; <mark>東</mark>京");
 });
 
-test("a link means the one note with its path or title", () => {
-  const files = ["a/Mill.md", "a/Roof.md", "b/Roof.md", "Windmill.md"];
-  const notes = files.map((item) => ({ node: { key: item, label: `On ${item}`, source: { item } } as NodeDocument, rank: 0 }));
-  const names = ["mill", "../b/Roof.md", "On Windmill.md", "Roof", "Weir"];
-  assert.deepEqual(names.map((name) => called(notes, name)), ["a/Mill.md", "b/Roof.md", "Windmill.md", undefined, undefined]);
+test("a link means the nearest file with its path", () => {
+  const files = ["v/a/Mill.md", "v/a/Roof.md", "v/b/Roof.md", "v/b/c/Top.md", "v/Top.md", "v/Windmill.md", "w/Mill.md"].map((path) => ({ path }));
+  const names = ["mill", "../a/Roof.md", "Roof", "Top", "./c/Top", "w/Mill", "Weir"];
+  assert.deepEqual(
+    names.map((name) => nearestFile(files, name, "v/b/Here.md")?.path),
+    ["v/a/Mill.md", "v/a/Roof.md", "v/b/Roof.md", "v/Top.md", "v/b/c/Top.md", "w/Mill.md", undefined],
+  );
+});
+
+test("else it means the one note with its key, title or alias", () => {
+  const nodes = [{ key: "a", label: "Mill", metadata: { aliases: ["Weir"] } }, { key: "b", label: "Roof", metadata: {} }, { key: "c", label: "Roof", metadata: {} }];
+  const notes = nodes.map((node) => ({ node: node as unknown as NodeDocument, rank: 0 }));
+  assert.deepEqual(["mill", "weir", "b", "Roof"].map((name) => called(notes, name)), ["a", "a", "b", undefined]);
 });

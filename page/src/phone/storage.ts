@@ -13,7 +13,7 @@ export interface Pairing extends Keys {
 
 /** Something that was written on the phone. It is not changed once it `isSent`. */
 export interface Entry {
-  kind: "thought" | "text" | "label" | "file";
+  kind: "thought" | "daily" | "text" | "label" | "property" | "file";
   number: number;
   time: number;
   key: string;
@@ -22,6 +22,13 @@ export interface Entry {
   text?: string;
   name?: string;
   file?: Blob;
+  /** The name of a property that has changed from `before` to `value`. Null removes it. */
+  property?: string;
+  before?: unknown;
+  value?: unknown;
+  day?: string;
+  /** What the daemon will make of the `text` of a daily note. It is not sent. */
+  shown?: { body: string } & Pick<NodeDocument, "metadata" | "source">;
   /** The id of its shared space. */
   space?: string;
   /** The number of the previous entry for its space, unless that is one less. */
@@ -39,6 +46,8 @@ export interface Note {
   /** Of all notes, those with the highest ranks are kept. It is a time, such as that of opening it. */
   rank: number;
   isPinned?: boolean;
+  /** The keys of its tags. */
+  tags?: string[];
 }
 
 /** What another app has given; the person has not said yet whether to keep it. */

@@ -10,7 +10,7 @@ import { Part } from "../shell/settings_parts.tsx";
 import { nameOfSpace } from "../shell/space_names.ts";
 import { problemText } from "../texts/messages.ts";
 import { ago } from "../texts/texts.ts";
-import { allWaiting, capture, refusals, spaceOf, waitingFor, withdraw } from "./outbox.ts";
+import { add, allWaiting, capture, refusals, spaceOf, waitingFor, withdraw } from "./outbox.ts";
 import type { Entry } from "./storage.ts";
 import { words } from "./texts.ts";
 
@@ -98,6 +98,9 @@ async function copyToPersonal(entries: readonly Entry[]): Promise<void> {
     const files = own.flatMap(({ file, name = "" }) =>
       file ? [new File([file], name, { type: file.type })] : [],
     );
-    await capture(null, { text: label, body }, files);
+    const made = await capture(null, { text: label, body }, files);
+    for (const { kind, property = "", value } of own.filter(({ kind }) => kind === "property")) {
+      await add(null, [{ kind, key: made, label, property, value }]);
+    }
   }
 }

@@ -151,7 +151,9 @@ export function Say({ names: [part, asked = "", tag = "", folder = "", days = ""
   };
   const onKey = (event: KeyboardEvent) => {
     const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-    if (isComposing(event) || event.shiftKey) {
+    // A phone's keyboard has no Shift+Enter.
+    const isNewLine = event.key === "Enter" && abilities.hasQuickCapture && mayKeep && !isEmpty && picked === null && !event.ctrlKey && !event.metaKey;
+    if (isComposing(event) || event.shiftKey || isNewLine) {
       return;
     }
     if (event.key === "Enter" && event.altKey && !event.ctrlKey && !event.metaKey) {

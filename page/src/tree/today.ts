@@ -2,11 +2,9 @@
 
 import { ask } from "../api/client.ts";
 import { openNote } from "../shell/route.ts";
-import { whereabouts } from "./whereabouts.ts";
+import { localDay, whereabouts } from "./whereabouts.ts";
 
 export async function goToToday(space: string | null): Promise<void> {
-  const here = whereabouts();
-  const day = new Date(Date.now() + here.utc_offset * 60_000).toISOString().slice(0, 10);
-  const note = await ask("POST /v1/daily-notes", { body: { day, ...here }, space });
+  const note = await ask("POST /v1/daily-notes", { body: { day: localDay(), ...whereabouts() }, space });
   openNote({ space, key: note.key }, "!");
 }

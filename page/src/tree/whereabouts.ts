@@ -10,3 +10,8 @@ export function whereabouts(): { utc_offset: number; languages: string[] } {
   const languages = [own, ...navigator.languages].slice(0, MOST_LANGUAGES);
   return { utc_offset: -new Date().getTimezoneOffset(), languages };
 }
+
+/** Returns today's date where the person is, as `2027-01-31`. */
+export function localDay(): string {
+  return new Date(Date.now() - new Date().getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
+}

@@ -7,7 +7,7 @@ import { send } from "../../api/client.ts";
 import type { NodeRef } from "../../api/space.ts";
 import { tell } from "../../shell/notice.tsx";
 import { save } from "../../shell/saving.tsx";
-import { waysToShow } from "../file.ts";
+import { embedsOf, uniquelyNamed, waysToShow } from "../file.ts";
 import { onTheirWay } from "../preview/embedded.ts";
 import { note } from "../preview/state.ts";
 import { words } from "../texts.ts";
@@ -17,22 +17,10 @@ import { cellText } from "./pasted_text.ts";
 import { isInCell } from "./table_commands.ts";
 
 const LONGEST_TEXT = 4 * 1024 * 1024; // the daemon takes so many bytes, and a character has at least one
-const MOST_LETTERS = 40; // of the name of a file
-
-let lastNamed = 0;
-
-/** Returns a name that no other file has, as Obsidian makes them: a link finds a file by its name alone. */
-function nameFor({ name }: File): string {
-  lastNamed = Math.max(Date.now(), lastNamed + 1000);
-  const time = new Date(lastNamed - new Date().getTimezoneOffset() * 60_000).toISOString().replace(/\D/g, "").slice(0, 14);
-  const [, stem = "", ending = ""] = /^(.*?)(\.\w+)?$/s.exec(name.normalize("NFC")) ?? [];
-  const plain = [...stem.replace(/[[\]|#^\\/:*?"<>%\p{Cc}]+/gu, " ").replace(/^[\s.]+/, "")].slice(0, MOST_LETTERS).join("").trim();
-  return `${plain === "" || plain === "image" ? "Pasted image" : plain} ${time}${ending}`;
-}
 
 /** Attaches files to a note in the background. Returns the Markdown that embeds them. */
 export function storeFiles({ space, key }: NodeRef, title: () => string, files: readonly File[]): string {
-  const named = files.map((file) => new File([file], nameFor(file), { type: file.type }));
+  const named = files.map(uniquelyNamed);
   for (const file of named) {
     const { name } = file;
     if (waysToShow(file.type) === "picture") {
@@ -43,7 +31,7 @@ export function storeFiles({ space, key }: NodeRef, title: () => string, files: 
       onTheirWay.delete(name);
     });
   }
-  return named.map(({ name }) => `![[${name}]]`).join(" ");
+  return embedsOf(named);
 }
 
 function insertFiles(view: EditorView, files: readonly File[]): void {

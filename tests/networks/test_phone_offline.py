@@ -1,0 +1,205 @@
+"""The app of a phone in Chromium, while its computer is off."""
+
+import json
+from collections.abc import Iterator
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import Locator, expect, sync_playwright
+
+from tests.networks.lab import Lab
+from tests.networks.phones import Phone, PhoneHome, phone_home
+from tests.networks.test_phones import photo
+from tests.page.mind_maps import store
+from tests.support.daemons.browser import (
+    box_of,
+    keep_picture,
+    open_address,
+    wait_until_idle,
+)
+from tests.support.daemons.daemons import wait_until
+
+pytestmark = pytest.mark.quick_row
+
+FILES = {
+    "Trip.md": "---\nstate: open\nplace: lake\n---\nPack the [[Tent]]. #summer\n",
+    "Yard/Shed/Roof.md": "Tiles. #house/roof\n",
+    "family/Tent.md": "Poles and pegs, for the [[Trip]]. #summer\n",
+    "Templates/Day.md": "---\nmood: calm\n---\n## Log\n",
+    ".obsidian/daily-notes.json": json.dumps(
+        {"folder": "Journal", "format": "[Day] YYYY-MM-DD", "template": "Templates/Day"}
+    ),
+}
+
+
+@pytest.fixture
+def home(lab: Lab) -> Iterator[PhoneHome]:
+    with sync_playwright() as playwright, phone_home(lab, playwright) as made:
+        yield made
+
+
+def vault_of(home: PhoneHome) -> Path:
+    vault = home.lab.folder / "vault"
+    for path, text in FILES.items():
+        (vault / path).parent.mkdir(parents=True, exist_ok=True)
+        (vault / path).write_text(text)
+    home.desk.command("folder", "add", str(vault), "--with-new-thoughts")
+    home.desk.command("space", "share", str(vault / "family"), "--as", "Ada", "--yes")
+    return vault
+
+
+def text_in(phone: Phone) -> Locator:
+    return phone.page.locator(".cm-content").first
+
+
+def sidebar_of(phone: Phone) -> Locator:
+    if not phone.page.locator(".sidebar.is-open").count():
+        phone.page.locator("nav.tabs button").first.click()
+    return phone.page.locator(".sidebar")
+
+
+def browse(phone: Phone) -> None:
+    """Nothing of this was opened before."""
+    page, sidebar = phone.page, sidebar_of(phone)
+    for folder in ("Yard", "Shed", "family", "Tags"):
+        sidebar.get_by_role("button", name=folder).first.click()
+    expect(sidebar.get_by_role("link", name="Tent")).to_be_visible()
+    expect(sidebar.get_by_role("button", name="#house")).to_be_visible()
+    keep_picture(page, "offline-tree")
+    sidebar.get_by_role("link", name="Roof").click()
+    expect(text_in(phone)).to_contain_text("Tiles.")
+    phone.read("Pack").get_by_role("link", name="summer").click()
+    expect(page.locator(".tree-tagged a")).to_have_text(["Tent", "Trip"])
+    keep_picture(page, "offline-tag")
+    phone.read("Pack").get_by_role("link", name="Tent").click()
+    expect(page.locator(".space-line strong")).to_have_text("family")
+    keep_picture(page, "offline-link")
+    text_in(phone).get_by_role("link", name="Trip").click()
+    expect(text_in(phone)).to_contain_text("Pack the")
+
+
+def change_properties(phone: Phone) -> None:
+    page = phone.page
+    page.get_by_role("button", name="Properties (2)").click()
+    page.get_by_role("textbox", name="state").fill("packed")
+    page.keyboard.press("Enter")
+    page.get_by_role("button", name="Remove place").click()
+    page.get_by_role("button", name="Undo").click()
+    expect(page.get_by_role("textbox", name="place")).to_have_value("lake")
+    expect(page.locator(".unsaved")).to_have_count(0)
+    keep_picture(page, "offline-property")
+
+
+def open_today(phone: Phone) -> None:
+    sidebar_of(phone).get_by_role("button", name="Today").click()
+    expect(text_in(phone)).to_contain_text("Log")
+    wait_until_idle(phone.page)
+
+
+def test_a_day_without_the_computer(home: PhoneHome) -> None:
+    """Folders, tags, links between spaces, Today, a property and photos last."""
+    desk, vault = home.desk, vault_of(home)
+    phone = home.paired_phone()
+    desk.command("phone", "allow", "family")
+    phone.page.reload()
+    phone.take_photo("The weir", photo())
+    phone.wait_stored("notes", lambda x: "Poles" in str(x) and "Tiles" in str(x))
+    phone.wait_stored("outbox", lambda entries: entries == [])
+    desk.stop()
+    phone.close()
+
+    phone.open()
+    expect(phone.read("weir").get_by_role("img")).to_have_js_property(
+        "naturalWidth", 152
+    )
+    keep_picture(phone.page, "offline-photo")
+    browse(phone)
+    change_properties(phone)
+    open_today(phone)
+    phone.page.keyboard.type("Rain on the [[Roo")
+    phone.page.get_by_role("option", name="Roof").click()
+    phone.page.keyboard.type(" #weather")
+    keep_picture(phone.page, "offline-today")
+    phone.type("Buy")
+    phone.page.keyboard.type("\nrope")
+    phone.page.locator("#say-new").click()
+    phone.take_photo("The lake", photo(10))
+    phone.kill()
+
+    page = phone.open()
+    open_today(phone)
+    expect(text_in(phone)).to_contain_text("Rain on the")
+    page.get_by_role("button", name="Mind map view").click()
+    foot, line = (
+        box_of(page.locator(".mind-map")),
+        box_of(page.locator(".phone-line a")),
+    )
+    assert foot["y"] + foot["height"] <= line["y"]
+    keep_picture(page, "offline-map")
+    open_address(page, f"{phone.app}#/tag/weather")
+    expect(page.locator(".tree-tagged a")).to_have_count(1)
+    desk.start()
+    phone.wait_until_it_says("Everything you wrote here is synced to your computer.")
+    check_files(vault)
+
+
+def check_files(vault: Path) -> None:
+    def text(pattern: str) -> str:
+        return "|".join(each.read_text() for each in vault.glob(pattern))
+
+    wait_until(
+        lambda: "![[" in text("The lake.md") and len([*vault.glob("*.png")]) == 2
+    )
+    wait_until(lambda: "Rain" in text("Journal/*.md") and text("Buy.md"))
+    assert text("Trip.md") == FILES["Trip.md"].replace("open", "packed")
+    assert (
+        text("Journal/Day *.md")
+        == FILES["Templates/Day.md"] + "Rain on the [[Roof]] #weather"
+    )
+    assert text("Buy.md") == "rope"
+    embeds = {f"![[{each.name}]]\n" for each in vault.glob("*.png")}
+    assert {text("The weir.md"), text("The lake.md")} == embeds
+
+
+def test_a_phone_pairs_again_with_an_edit_of_a_moved_note(home: PhoneHome) -> None:
+    """It keeps its shared notes, and tells that the note is now in two spaces."""
+    desk, vault = home.desk, vault_of(home)
+    phone = home.paired_phone()
+    desk.command("phone", "allow", "family")
+    phone.wait_stored("notes", lambda notes: "Tiles" in str(notes))
+    phone.fly()
+    phone.read("Tiles").click()
+    phone.page.keyboard.type("Slate. ")
+    phone.wait_stored("outbox", lambda entries: "Slate." in str(entries))
+    (vault / "Yard/Shed/Roof.md").rename(vault / "family/Roof.md")
+    wait_until(lambda: desk.api.get("/v1/nodes", trash="true")["items"][1:])
+    phone.tab("Settings")
+    phone.page.get_by_role("button", name="Pair again").click()
+    phone.page.get_by_role("dialog").get_by_role("button", name="Pair again").click()
+    phone.go_to(home.lab.home)
+
+    phone.pair()
+
+    assert desk.command("sessions").count("(phone)") == 1
+    phone.wait_stored("notes", lambda notes: "Poles" in str(notes))
+    phone.tab("Search")
+    phone.page.get_by_role("link", name="Review conflicts").click()
+    expect(phone.page.get_by_role("main")).to_contain_text("so both spaces have it")
+    keep_picture(phone.page, "offline-moved")
+    assert "Slate" not in (vault / "family/Roof.md").read_text()
+
+
+def test_a_mind_map_of_nodes_takes_no_edit_that_would_be_lost(home: PhoneHome) -> None:
+    """The outbox cannot keep one. With the computer, the map can be edited again."""
+    store(home.desk.api, "plan", "Plan\n  Roof\n")
+    phone = home.paired_phone()
+    open_address(phone.page, f"{phone.app}#/mind-map/plan")
+    adding = phone.page.get_by_role("button", name="Add child")
+    expect(adding).to_be_visible()
+
+    home.desk.stop()
+
+    expect(phone.page.get_by_text("when your computer is connected")).to_be_visible()
+    expect(adding).to_have_count(0)
+    home.desk.start()
+    expect(adding).to_be_visible()
