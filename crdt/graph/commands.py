@@ -87,6 +87,12 @@ class PatchExpected(PatchNode, frozen=True, tag="patch_expected"):
     expected: Sequence[str] = ()
 
 
+class PatchDisputed(PatchNode, frozen=True, tag="patch_disputed"):
+    """Patch a node, and keep the properties that this replaces in a conflict copy.
+    This command never comes from JSON.
+    """
+
+
 class DeleteNode(Command, frozen=True, tag="delete_node"):
     """Move a node to the trash for 30 days, and hide it with its edges."""
 

@@ -428,6 +428,23 @@ async def test_a_property_is_merged_and_its_tags_follow(
     assert "tag:ash" in tags_of(api, "Shed")
 
 
+async def test_a_property_that_the_desk_changed_too_keeps_both_values(
+    api: Api, phone: ScriptedPhone, link: ScriptedLink
+) -> None:
+    text = "---\nstate: sold\nprice: 900\n---\nPlanks\n"
+    imported(api, zipped({"Hut.md": text}), file="field")
+
+    def change(name, before, value):
+        more = {"property": name, "before": before, "value": value}
+        return phone.entry("property", "Hut", "Hut", **more)
+
+    await hand_in(link, change("state", "open", "kept"), change("price", 700, None))
+
+    assert api.get(node_path("Hut"))["metadata"] == {"state": "kept", "price": 900}
+    [copy] = [x for x in api.get("/v1/conflicts")["items"] if x["original"] == "Hut"]
+    assert (copy["first"], copy["second"]) == ("state: kept\n", "state: sold\n")
+
+
 async def test_a_refused_property_becomes_a_note(
     api: Api, phone: ScriptedPhone, link: ScriptedLink
 ) -> None:

@@ -36,6 +36,7 @@ from crdt.graph.commands import (
     MergeNode,
     MoveNodes,
     Once,
+    PatchDisputed,
     PatchNode,
     PlainCommand,
     Pulse,
@@ -85,6 +86,7 @@ from crdt.replica.commands.nodes import (
     restore_node,
     visible_node,
 )
+from crdt.replica.commands.other_versions import write_other_values
 from crdt.replica.commands.outcome import Outcome
 from crdt.replica.commands.preconditions import check_absent, check_expected
 from crdt.replica.commands.renames import merge_node, rename_node
@@ -114,6 +116,8 @@ def execute(batch: WriteBatch, command: PlainCommand) -> Outcome:
             return put_node(batch, command)
         case PutEdge():
             return put_edge(batch, command, batch.now_ms)
+        case PatchDisputed():
+            return _patch_disputed(batch, command)
         case PatchNode():
             return patch_node(batch, command)
         case SetOrigin():
@@ -166,6 +170,14 @@ def execute(batch: WriteBatch, command: PlainCommand) -> Outcome:
             return import_node(batch, command)
         case ImportEdge():
             return import_edge(batch, command)
+
+
+def _patch_disputed(batch: WriteBatch, command: PatchDisputed) -> Outcome:
+    number, before = visible_node(batch, command.key)
+    outcome = patch_node(batch, command)
+    values = {name: before.metadata.get(name) for name in command.metadata or ()}
+    write_other_values(batch, number, values)
+    return outcome
 
 
 def _restore(batch: WriteBatch, command: RestoreNode) -> Outcome:

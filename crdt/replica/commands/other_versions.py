@@ -13,7 +13,7 @@ from crdt.graph.commands import text_tag
 from crdt.graph.conflict_copies import DISPUTED, copy_mark, copy_path
 from crdt.graph.origin import Origin, origin_of, shown_metadata, with_origin
 from crdt.graph.properties import FIELDS
-from crdt.graph.records import DEFAULT_EDGE_TYPE, OTHER_VERSION, Edge, Node
+from crdt.graph.records import DEFAULT_EDGE_TYPE, OTHER_VERSION, Edge, Metadata, Node
 from crdt.ids import MAX_BODY_BYTES, MAX_KEY_BYTES, MAX_LABEL_BYTES, NodeKey, edge_id
 from crdt.replica.staging.write_batch import WriteBatch
 
@@ -37,6 +37,14 @@ def write_other_version(
     """
     for part in _parts(text):
         _write(batch, number, node, part, mark or part, disputed=disputed)
+
+
+def write_other_values(batch: WriteBatch, number: int, values: Metadata) -> None:
+    """Stage a conflict copy of node `number` that has other `values` of properties."""
+    if values and (node := batch.node(number)) is not None:
+        other = msgspec.structs.replace(node, metadata=node.metadata | values)
+        mark, text = msgspec.json.encode(values).decode(), batch.text(number)
+        write_other_version(batch, number, other, text, mark, disputed=[*values])
 
 
 def write_other_file(batch: WriteBatch, node: Node, file: Any) -> None:

@@ -2,9 +2,6 @@
 
 from operator import itemgetter
 
-from msgspec import json
-from msgspec.structs import replace
-
 from crdt.errors import (
     ConflictError,
     InvalidError,
@@ -44,7 +41,7 @@ from crdt.replica.commands.nodes import (
     to_trash,
     visible_node,
 )
-from crdt.replica.commands.other_versions import write_other_version
+from crdt.replica.commands.other_versions import write_other_values
 from crdt.replica.commands.outcome import Outcome
 from crdt.replica.staging.real_deletions import real_deletions
 from crdt.replica.staging.write_batch import WriteBatch
@@ -116,10 +113,7 @@ def merge_node(batch: WriteBatch, command: MergeNode) -> Outcome:
     record_conflicts(batch, into, with_authors(both.body, *editors))
     for text, each in sides:
         keep_conflicts(batch, into, each, text)
-    if both.disputed and (merged := batch.node(into)) is not None:
-        other = replace(merged, metadata=merged.metadata | both.disputed)
-        mark, text = json.encode(both.disputed).decode(), batch.text(into)
-        write_other_version(batch, into, other, text, mark, disputed=[*both.disputed])
+    write_other_values(batch, into, both.disputed)
     return Outcome(kept.key)
 
 

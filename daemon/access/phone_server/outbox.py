@@ -23,15 +23,17 @@ from crdt.graph.commands import (
     ImportNode,
     MergeBody,
     MergeNode,
+    PatchDisputed,
     PatchNode,
     PutBody,
     RestoreNode,
     Revive,
 )
 from crdt.graph.origin import became, moved_to
-from crdt.graph.records import LINKED_TYPES, Node
+from crdt.graph.records import LINKED_TYPES, Metadata, Node
 from crdt.ids import MAX_LABEL_BYTES, NodeKey, check_key
 from crdt.keys.crypto import SIGNATURE_BYTES, Domain, verify_signature
+from crdt.merging.property_merge import ABSENT, merge_values
 from crdt.read_model.rows import read_node
 from crdt.replica.replica import Replica
 from crdt.store.database import Connection
@@ -190,12 +192,7 @@ def _change(
 ) -> list[Executable]:
     """Return the commands for an entry's edit of `node`, to run after `before`."""
     if entry.kind == "property":
-        value = _merged_value(
-            entry, node.metadata.get(entry.property) if node else None
-        )
-        is_title = entry.property == "title" and value not in (None, "")
-        label = str(value) if is_title else msgspec.UNSET
-        return [PatchNode(key, label, metadata={entry.property: value})]
+        return [_patch(key, entry, node.metadata if node else {})]
     if entry.kind == "text":
         is_new = any(isinstance(each, ImportNode) for each in before)
         return [MergeBody(key=key, read="" if is_new else entry.read, text=entry.text)]
@@ -203,17 +200,15 @@ def _change(
     return [PatchNode(key, _label(entry))] if is_label else []
 
 
-def _merged_value(entry: OutboxEntry, present: object) -> object:
-    """Return a property's new value. A list keeps what others changed in `present`."""
-    before, value = entry.before or [], entry.value
-    if not (
-        isinstance(present, list)
-        and isinstance(before, list)
-        and isinstance(value, list)
-    ):
-        return value
-    kept = [each for each in value if each in present or each not in before]
-    return kept + [each for each in present if each not in before and each not in value]
+def _patch(key: str, entry: OutboxEntry, metadata: Metadata) -> PatchNode:
+    """Return the patch that merges an entry's property with that in `metadata`."""
+    name = entry.property
+    sides = entry.before, entry.value, metadata.get(name)
+    merged = merge_values(name, *(ABSENT if each is None else each for each in sides))
+    value = None if merged.value is ABSENT else merged.value
+    label = str(value) if name == "title" and value not in (None, "") else msgspec.UNSET
+    patch = PatchDisputed if merged.has_conflict else PatchNode
+    return patch(key, label, metadata={name: value})
 
 
 def _as_text(entry: OutboxEntry) -> OutboxEntry:
