@@ -157,6 +157,18 @@ def read_items(
     return [(str(item), NodeKey(str(key)), bool(shown)) for item, key, shown in rows]
 
 
+def read_keys_with(
+    connection: apsw.Connection, source: str, name: str
+) -> list[NodeKey]:
+    """Return the nodes of a source whose metadata has a `name`, visible ones last."""
+    rows = connection.execute(
+        f"SELECT key FROM node WHERE {_HAS_ORIGIN} AND {_SOURCE} = ? AND state > 0"
+        " AND json_type(metadata, ?) IS NOT NULL ORDER BY state = 1",
+        (source, f'$."{name}"'),
+    )
+    return [NodeKey(key) for (key,) in rows]
+
+
 def source_names(connection: apsw.Connection) -> set[str]:
     """Return the names of all folders and files that visible nodes come from."""
     rows = connection.execute(

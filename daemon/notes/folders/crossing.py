@@ -89,7 +89,10 @@ class VaultFiles:
         self._root, self._disk = root, disk_at(root)
         self._disk.ignore.read()
         self.paths: Final = {*self._disk.scan(is_synced)}
-        for folder in {*shared, *marked_folders(root)}:
+        marked = [root / each for each in self._disk.ignore.rules.marked]
+        if self._disk.ignore.rules.has_patterns:  # the scan skipped ignored folders
+            marked = marked_folders(root)
+        for folder in {*shared, *marked}:
             prefix = f"{self.path_of(folder)}/"
             self.paths.difference_update(self.below(prefix[:-1]))
             self.paths.update(prefix + each for each in files_to_share(folder))

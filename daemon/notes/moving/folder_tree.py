@@ -38,14 +38,12 @@ class FolderTree:
         self.scope = scope
         self._graph = graph
         self.files = sorted(graph.read_store(partial(read_files, prefix="")))
-        self._filled = {e for path, _ in self.files for e in folders_of(path)}
+        self._filled = _folders_of_all(path for path, _ in self.files)
         made = graph.read_store(read_empty_folders)
         self.empty = [path for path in made if path not in self._filled]
         """Folders that the person has made, and notes folders, without a file."""
         self._outdated = [path for path in made if path in self._filled and "/" in path]
-        self.folders = self._filled | {
-            each for path in self.empty for each in (*folders_of(path), path)
-        }
+        self.folders = self._filled | {*self.empty} | _folders_of_all(self.empty)
         paths = (*(path for path, _ in self.files), *sorted(self.folders))
         self._spelled = {folded(path): path for path in paths}
         state = any_node(graph, SHARED_STATE_KEY)
@@ -174,8 +172,8 @@ class FolderTree:
         """
         moved = {at: paths.get(key, at) for at, key in self.files}
         after = (*moved.values(), *map(follow, self.empty))
-        filled = {each for path in after for each in folders_of(path)}
-        left = {each for at, to in moved.items() if at != to for each in folders_of(at)}
+        filled = _folders_of_all(after)
+        left = _folders_of_all(at for at, to in moved.items() if at != to)
         return sorted(
             each for each in left - filled if "/" in each and follow(each) == each
         )
@@ -241,3 +239,8 @@ def folders_of(path: str) -> Iterator[str]:
     """Yield the folders that a path is in, the innermost first."""
     while path := path.rpartition("/")[0]:
         yield path
+
+
+def _folders_of_all(paths: Iterable[str]) -> set[str]:
+    parents = {path.rpartition("/")[0] for path in paths}
+    return {each for parent in parents for each in folders_of(f"{parent}/")}

@@ -22,6 +22,7 @@ import msgspec
 from msgspec.structs import replace
 
 from crdt.graph.ancestry import (
+    ANCESTRY,
     MAX_VERSIONS,
     Ancestry,
     ancestry_of,
@@ -44,7 +45,7 @@ from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.merging.text_merge import merge_texts
 from crdt.read_model.graph_view import any_node, visible_node
-from crdt.read_model.origins import read_items
+from crdt.read_model.origins import read_items, read_keys_with
 from crdt.replica.replica import Replica
 from crdt.store.database import Connection
 from crdt.store.sources.notes_folders import (
@@ -287,10 +288,10 @@ def personal_heirs(
     replica: Replica, source: str, folder: UnsharedFolder
 ) -> dict[NodeKey, tuple[Node, Ancestry]]:
     """Return the personal notes of an unshared folder, by their keys in the space."""
-    rows = replica.read_store(partial(read_items, source=source))
+    keys = replica.read_store(partial(read_keys_with, source=source, name=ANCESTRY))
     return {
         found.key: (node, found)
-        for _, key, _ in sorted(rows, key=lambda row: row[2])  # visible ones win
+        for key in keys  # visible ones win
         if (node := any_node(replica, key)) and (found := ancestry_of(node))
         if found.unshared == folder.request
     }

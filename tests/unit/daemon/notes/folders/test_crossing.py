@@ -1,0 +1,29 @@
+"""A vault's files include those of its shared folders."""
+
+import pytest
+
+from daemon.formats.folder_marker import MARKER_FILE
+from daemon.formats.ignore_rules import IGNORE_FILE
+from daemon.notes.folders import crossing
+from daemon.notes.folders.crossing import VaultFiles
+
+
+@pytest.fixture
+def vault(tmp_path):
+    (tmp_path / "work/lab").mkdir(parents=True)
+    for path in ("Diary.md", "work/Pay.md", "work/lab/Run.md"):
+        (tmp_path / path).write_text("Text\n")
+    (tmp_path / "work/lab" / MARKER_FILE).write_text("")
+    return tmp_path
+
+
+def test_a_vault_is_walked_once(vault, monkeypatch):
+    monkeypatch.delattr(crossing, "marked_folders")
+
+    assert VaultFiles(vault).paths == {"Diary.md", "work/Pay.md", "work/lab/Run.md"}
+
+
+def test_a_shared_folder_in_an_ignored_one_is_listed(vault):
+    (vault / IGNORE_FILE).write_text("work/\n")
+
+    assert VaultFiles(vault).paths == {"Diary.md", "work/lab/Run.md"}
