@@ -5,6 +5,7 @@ import type { ComponentType } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { arranging } from "../actions/arranging.ts";
 import { erasing } from "../actions/erasing.ts";
+import { loadMove } from "../actions/load_move.ts";
 import { abilities } from "../api/abilities.ts";
 import { isLocked, type Problem } from "../api/client.ts";
 import { phone } from "../api/companion.ts";
@@ -140,9 +141,7 @@ function SignedIn() {
       {arranging.value && arranging.value.what !== "new" && (
         <Later load={async () => (await import("./dialogs.tsx")).ArrangingDialog} />
       )}
-      {hasShared.value && (
-        <Later load={async () => (await import("../actions/move.tsx")).MoveDialog} />
-      )}
+      {hasShared.value && <Later load={async () => (await loadMove()).MoveDialog} />}
       {phraseRequest.value && (
         <Later load={async () => (await import("../first_run/phrase.tsx")).PhraseDialog} />
       )}

@@ -1,6 +1,7 @@
 // Drags rows of the folders into another folder. One of another space gets them only after a question.
 
 import { type Arranged, arranging, spaceOfRows } from "../actions/arranging.ts";
+import { loadMove } from "../actions/load_move.ts";
 import { canMove, isWithin } from "../actions/paths.ts";
 import { ask } from "../api/client.ts";
 import type { SpaceId } from "../api/space.ts";
@@ -88,7 +89,7 @@ async function askToCross(items: readonly Arranged[], folder: Arranged): Promise
   if (isOnDisk || items.length > 1 || key === null) {
     arranging.value = { what: "space", items, folder };
   } else {
-    const { askToMoveNote } = await loadPart(() => import("../actions/move.tsx"));
+    const { askToMoveNote } = await loadPart(loadMove);
     await askToMoveNote({ space, key }, folder.space);
   }
 }
