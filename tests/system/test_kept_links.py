@@ -203,6 +203,27 @@ def test_two_imports_keep_their_pictures_in_an_export(person):
         assert Person(other, None).texts() == before
 
 
+def test_a_link_by_a_file_name_keeps_its_target_among_namesakes(person):
+    """Only one of the notes can be `Why.md`."""
+    for number in range(2):
+        person.new_note("Why?", f"[[Why|link {number}]]\n\nnote {number}\n")
+
+    exported = targets_in_files(person.exported())
+
+    assert exported == {"link 0": {"note 0"}, "link 1": {"note 1"}}
+
+
+def test_a_restored_note_has_its_links_before_a_namesake_comes(person):
+    old = person.new_note("Why?", "old")
+    person.ask("DELETE", node_path(old))
+    day = person.new_note("Day", "[[Why?]]")
+
+    person.batch({"op": "restore_node", "key": old})
+    person.new_note("Why?", "new")
+
+    assert person.meant(day, "Why?") == old
+
+
 def test_a_taken_name_is_numbered_in_any_spelling(person):
     """A typed `.md` is no part of the name."""
     person.add_vault({"Barn.md": "old"})

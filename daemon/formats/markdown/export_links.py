@@ -22,7 +22,7 @@ from daemon.formats.markdown.links import (
 )
 from daemon.formats.markdown.note_index import NoteIndex, absolute_target
 from daemon.formats.markdown.note_names import NoteNames, folded
-from daemon.formats.markdown.note_paths import note_origin
+from daemon.formats.markdown.note_paths import label_name, note_origin
 from daemon.formats.markdown.notes import SUFFIX, dialect_of, is_note
 from daemon.formats.records import ExportedNode
 
@@ -35,12 +35,12 @@ class ExportLinks:
         self._sources = defaultdict[str, NoteIndex](NoteIndex)
         self._called: dict[NodeKey, tuple[str, ...]] = {}
         self._labelled = defaultdict[str, list[NodeKey]](list)
-        """The notes without a file, by their `folded` labels."""
+        """The notes without a file, by their `folded` labels and file names."""
         for each in nodes:
             node, origin = each.node, each.origin
             aliases = [*properties.aliases(node.metadata)]
             item = origin.item if origin else node.label
-            whole = f"{origin.source}/{item}" if origin else item
+            whole = f"{origin.source}/{item}" if origin else label_name(node.label)
             self._called[node.key] = node.key, node.label, whole, *aliases
             if origin and is_note(item):
                 self._sources[origin.source].add(
@@ -49,7 +49,8 @@ class ExportLinks:
             elif origin:
                 self._sources[origin.source].add_attachment(item, node.key)
             elif names.path_of(node.key):
-                self._labelled[folded(node.label)].append(node.key)
+                for name in {folded(node.label), folded(whole)}:
+                    self._labelled[name].append(node.key)
 
     def relinked(
         self, exported: ExportedNode, edges: Sequence[Edge], path: str

@@ -78,6 +78,9 @@ class LinkRequest:
         with self.names.including(foreign):
             commands = [*relink_around(self.linker, files)] if files else []
         self.apply(commands)
+        for node in filter(None, map(self.names.node, keys)):
+            if origin_of(node) is None:  # among namesakes, only its edge keeps a link
+                self.follow_name(node.key)
 
     def prepare_merge(self, key: str, into: str) -> None:
         """Rewrite the links that the merge of one node into another would break."""
