@@ -288,20 +288,28 @@ class FolderScanner(SettlingFiles):
                     del files[path]
 
     def _finds_leaving(self, files: Scanned) -> bool:
-        """Queue the old paths of new files with known inodes; return if there are any.
+        """Queue the old paths of files with known inodes; return if there are any.
 
         The notification that a file has left its old path may arrive later.
         """
         left = [
             entry.path
             for path, file in files.items()
-            if file is not None and path not in self._baseline.paths
-            if (entry := self._baseline.by_inode.get(file.mark.inode)) is not None
+            if file and (entry := self._baseline.by_inode.get(file.mark.inode))
             if entry.path not in files and entry.path not in self.left_out
-            if kind_at(entry.path) is kind_at(path) and not self._disk.has(entry.path)
+            if kind_at(entry.path) is kind_at(path)
+            if self._has_left(entry.path, path, file.mark)
         ]
         self.add(left)
         return bool(left)
+
+    def _has_left(self, old: str, new: str, mark: FileMark) -> bool:
+        """Whether a file is gone from its `old` path, or two notes have swapped."""
+        if new not in self._baseline.paths:
+            return not self._disk.has(old)
+        other = self._disk.mark(old) if kind_at(old) is SyncKind.NOTE else None
+        agreed = self._agreed_mark(new)
+        return bool(other and agreed and other.inode == agreed.inode != mark.inode)
 
     def _is_hidden(self, path: str) -> bool:
         """Whether a file that seems gone may only be unreachable; if so, report it."""
