@@ -39,7 +39,12 @@ def test_a_note_that_is_moved_over_its_former_file_stays(is_read_first):
 
         (vault(desk) / "Plan.md").replace(vault(desk) / "family/Plan.md")
         if is_read_first:
-            wait_until(lambda: "Plan.md" not in personal_items(desk))
+            # Ada keeps a file that was just in another space, so it may be back at once.
+            wait_until(
+                lambda: (
+                    "Plan.md" not in personal_items(desk) or "Plan.md" in files_of(desk)
+                )
+            )
         run(ada, "sync", "--resume", "--space", space)
         wait_until(lambda: "family/Plan.md" not in files_of(desk))
         if not is_read_first:
