@@ -16,7 +16,7 @@ from collections.abc import (
 from functools import partial
 from itertools import filterfalse
 from types import MappingProxyType
-from typing import Final
+from typing import Final, NamedTuple
 
 from msgspec.structs import replace
 
@@ -97,6 +97,14 @@ from daemon.notes.links.linker import GetLinker
 from daemon.notes.links.placeholders import needed_again
 from daemon.notes.moving.obsidian import VaultSettings
 from daemon.notes.moving.places import share_settings
+
+
+class DeletedCopy(NamedTuple):
+    """What became of a note's copy in another space before it was deleted there."""
+
+    edits: Sequence[Executable]
+    is_unedited: Callable[[bytes], bool]
+    """Whether a content of the note has no edit that the copy lacked."""
 
 
 class FolderGraph:
@@ -240,19 +248,21 @@ class FolderGraph:
         below = [e.node for e in self.load() if e.path.startswith(f"{folder}/")]
         self.save([], gone=below)
 
-    def follow_deletion(
-        self, key: NodeKey, is_unedited: Callable[[bytes], bool], *edits: Executable
-    ) -> None:
-        """Apply `edits` from a note's deleted copy, and trash the note if `is_unedited`
-        accepts its content. Do nothing unless the note is visible.
+    def follow_deletions(self, copies: Mapping[NodeKey, DeletedCopy]) -> None:
+        """Apply the edits of visible notes' deleted copies, and trash unedited notes.
 
-        Any edit, even a later one, overrides the deletion; `edits` then still apply.
+        Any edit, even a later one, overrides a deletion; the edits then still apply.
+        A new link does too, so no device may see only some of the deletions.
         """
 
         def delete(replica: Replica) -> None:
-            if (shown := self._source.shown).now(replica, key):
-                deletions = [DeleteNode(key)] * is_unedited(shown.content(replica, key))
-                self._source.write(replica, commands=[*edits, *deletions])
+            shown, commands = self._source.shown, list[Executable]()
+            for key, copy in copies.items():
+                if shown.now(replica, key):
+                    is_unedited = copy.is_unedited(shown.content(replica, key))
+                    commands += [*copy.edits, *[DeleteNode(key)] * is_unedited]
+            if commands:
+                self._source.write(replica, commands=commands)
 
         self._in_owner(delete)
 

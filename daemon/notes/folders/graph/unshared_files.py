@@ -62,7 +62,7 @@ from daemon.notes.folders.disk.errors import NoteChangedError
 from daemon.notes.folders.graph.departures import Edit, NewPath
 from daemon.notes.folders.graph.file_contents import ReadNote, StoredAttachment
 from daemon.notes.folders.graph.first_meetings import past_contents
-from daemon.notes.folders.graph.folder_graph import FolderGraph
+from daemon.notes.folders.graph.folder_graph import DeletedCopy, FolderGraph
 from daemon.notes.folders.graph.former_files import former_holders
 from daemon.notes.folders.graph.old_copies import BasedFile, based_file
 from daemon.notes.folders.graph.stale_saves import LATE_MS
@@ -318,14 +318,17 @@ def _follow_deletions(
             return None
         return [PutBody(key, text_of(contents[0]).body, text_tag(text_of(base).body))]
 
+    copies: dict[NodeKey, DeletedCopy] = {}
     for node, ancestry in heirs:
+        if described_file(node) is None:
+            edits = folder.in_owner(partial(last_edits, key=node.key, of=ancestry))
+            if edits is not None:
+                is_unedited = partial(_is_version, tag=ancestry.versions[0])
+                copies[node.key] = DeletedCopy(edits, is_unedited)
+    vault.follow_deletions(copies)
+    for node, ancestry in heirs:  # after the notes that embed them
         if described_file(node) is not None:
             _follow_deleted_attachment(vault, folder, node, ancestry)
-            continue
-        edits = folder.in_owner(partial(last_edits, key=node.key, of=ancestry))
-        if edits is not None:
-            is_unedited = partial(_is_version, tag=ancestry.versions[0])
-            vault.follow_deletion(node.key, is_unedited, *edits)
 
 
 def _follow_deleted_attachment(
