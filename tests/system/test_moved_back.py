@@ -39,7 +39,7 @@ def test_a_note_that_is_moved_over_its_former_file_stays(is_read_first):
 
         (vault(desk) / "Plan.md").replace(vault(desk) / "family/Plan.md")
         if is_read_first:
-            # Ada keeps a file that was just in another space, so it may be back at once.
+            # Ada keeps a file that was just in another space, so it may come back.
             wait_until(
                 lambda: (
                     "Plan.md" not in personal_items(desk) or "Plan.md" in files_of(desk)
