@@ -261,10 +261,10 @@ class FolderGraph:
                 if shown.now(replica, key):
                     is_unedited = copy.is_unedited(shown.content(replica, key))
                     commands += [*copy.edits, *[DeleteNode(key)] * is_unedited]
-            if commands:
-                self._source.write(replica, commands=commands)
+            self._source.write(replica, commands=commands)
 
-        self._in_owner(delete)
+        if copies:
+            self._in_owner(delete)
 
     def merge(self, key: NodeKey, edit: Edit, own: Metadata | None = None) -> bool:
         """Merge an edit and `own` metadata into a note; return whether that worked."""
