@@ -214,6 +214,7 @@ def test_a_link_by_a_file_name_keeps_its_target_among_namesakes(person):
 
 
 def test_a_restored_note_has_its_links_before_a_namesake_comes(person):
+    """Of two notes without a file, a link keeps the one to which it has an edge."""
     old = person.new_note("Why?", "old")
     person.ask("DELETE", node_path(old))
     day = person.new_note("Day", "[[Why?]]")

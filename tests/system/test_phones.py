@@ -431,6 +431,7 @@ async def test_a_property_is_merged_and_its_tags_follow(
 async def test_a_property_that_the_desk_changed_too_keeps_both_values(
     api: Api, phone: ScriptedPhone, link: ScriptedLink
 ) -> None:
+    """A value also wins against its removal."""
     text = "---\nstate: sold\nprice: 900\n---\nPlanks\n"
     imported(api, zipped({"Hut.md": text}), file="field")
 

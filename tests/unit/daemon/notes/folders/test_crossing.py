@@ -18,12 +18,14 @@ def vault(tmp_path):
 
 
 def test_a_vault_is_walked_once(vault, monkeypatch):
+    """That walk also finds the shared folders."""
     monkeypatch.delattr(crossing, "marked_folders")
 
     assert VaultFiles(vault).paths == {"Diary.md", "work/Pay.md", "work/lab/Run.md"}
 
 
 def test_a_shared_folder_in_an_ignored_one_is_listed(vault):
+    """The vault's patterns do not apply to it."""
     (vault / IGNORE_FILE).write_text("work/\n")
 
     assert VaultFiles(vault).paths == {"Diary.md", "work/lab/Run.md"}
