@@ -1,6 +1,7 @@
 """Stores a home's attachments by hash, in the folder `files`.
 
 - `NAME`: a complete file; the name is derived from the hash with a secret key.
+- `chunk-NAME`: a chunk that the versions of a changed file share.
 - `NAME.part`: a file that is being fetched; it is resumed after a crash.
 - `*.new`: a file that is being added; it is deleted after a crash.
 
@@ -13,15 +14,14 @@ A file that no key of this home opens is from another store, and moves to
 """
 
 import errno
-import hashlib
 import os
 from collections import OrderedDict
-from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from contextlib import closing, contextmanager, suppress
 from functools import partial
 from itertools import chain
 from pathlib import Path
-from typing import Any, Final
+from typing import Final
 
 import msgspec
 
@@ -32,11 +32,18 @@ from crdt.errors import (
     NotFoundError,
     StoreError,
 )
-from crdt.keys.crypto import Randomness, derive
-from daemon.attachments.sealed_file import SALT_BYTES, SealedFile, piece_hash
-from daemon.core.home.home import FILES_NAME, FORMER_NAME
+from crdt.keys.crypto import Randomness
+from daemon.attachments.chunk_store import SplitFile
+from daemon.attachments.complete_files import LEADING, CompleteFiles, FileDraft
+from daemon.attachments.sealed_file import (
+    NEW_SUFFIX,
+    SALT_BYTES,
+    SealedFile,
+    new_path,
+    piece_hash,
+)
+from daemon.core.home.home import CHUNK_PREFIX, FILES_NAME, FORMER_NAME
 from daemon.formats.chunks import ByteReader
-from fractality_client import platform
 from fractality_client.messages import Message
 from transport.file_sync.fetching import WantedFile
 from transport.file_sync.frames import MAX_FILE_BYTES, FileHash
@@ -48,9 +55,7 @@ from transport.file_sync.piece_tree import (
     piece_count,
 )
 
-_NAME_LABEL: Final = "name of an attachment"
 _PART: Final = ".part"
-_NEW: Final = ".new"
 _KEPT_OPEN: Final = 8
 
 
@@ -63,43 +68,11 @@ class HeldFile(msgspec.Struct, frozen=True):
     """When it was added, fetched or last read, in milliseconds since 1970."""
 
 
-class _Partial(msgspec.Struct):
-    """A file that is being fetched."""
-
-    file: SealedFile
-    pieces: list[bytes]
-    """The hash of each piece, empty for those that are missing."""
-    whole: Any = msgspec.field(default_factory=hashlib.sha256)
-    hashed: int = 0
-    """The number of leading pieces that were fed to the running hash `whole`."""
-
-    def note(self, index: int, content: bytes, hashed: bytes) -> None:
-        """Record a written piece's hash; add it to the file's running hash if next."""
-        self.pieces[index] = hashed
-        if index == self.hashed:
-            self.whole.update(content)
-            self.hashed += 1
-
-    def digest(self) -> bytes:
-        """Return the hash of the whole file; all pieces must be there."""
-        for index in range(self.hashed, len(self.pieces)):
-            self.whole.update(self.file.read_piece(index))
-        self.hashed = len(self.pieces)
-        return bytes(self.whole.digest())
-
-
 class NewFile:
     """A file that is being added. `finish` or `abandon` must be called at the end."""
 
-    def __init__(
-        self, file: SealedFile, path: Path, path_of: Callable[[FileHash], Path]
-    ) -> None:
-        """Write to `file` at `path`; `path_of` returns the final path for a hash."""
-        self._file = file
-        self._path = path
-        self._path_of = path_of
-        self._whole = hashlib.sha256()
-        self._pieces: list[bytes] = []
+    def __init__(self, draft: FileDraft, files: CompleteFiles) -> None:
+        self._draft, self._files = draft, files
         self._size = 0
         self._waiting = bytearray()
 
@@ -113,19 +86,15 @@ class NewFile:
     def finish(self) -> WantedFile:
         """Make the file durable, and return its description; raises a `StoreError`."""
         self._write_piece(bytes(self._waiting))
+        file = self._draft.digest()
         with disk_errors():
-            self._file.write_head(FileHash(self._whole.digest()), self._size)
-            self._file.write_hashes(self._pieces)
-            self._file.flush()
-            self._path.replace(self._path_of(self._file.hash))
-            platform.flush_path(self._path.parent)
-        self._file.close()
-        return WantedFile(self._file.hash, self._size, PieceTree(self._pieces).root)
+            self._files.put(self._draft, file, self._size)
+        return WantedFile(file, self._size, PieceTree(self._draft.pieces).root)
 
     def abandon(self) -> None:
         """Delete the unfinished file."""
-        self._file.close()
-        self._path.unlink(missing_ok=True)
+        self._draft.close()
+        self._draft.path.unlink(missing_ok=True)
 
     def _write_piece(self, piece: bytes) -> None:
         self._size += len(piece)
@@ -138,10 +107,12 @@ class NewFile:
                     limit=MAX_FILE_BYTES >> 30,
                 ),
             )
-        self._whole.update(piece)
+        draft, hashed = self._draft, piece_hash(piece)
+        is_shared = bool(draft.references) or (
+            len(draft.pieces) < LEADING and self._files.is_shared(hashed)
+        )
         with disk_errors():
-            self._file.write_piece(len(self._pieces), piece)
-        self._pieces.append(piece_hash(piece))
+            draft.write(len(draft.pieces), piece, hashed, is_shared=is_shared)
 
 
 class FileStore:
@@ -153,8 +124,9 @@ class FileStore:
         self._aside = home / FORMER_NAME / FILES_NAME
         self._key = key
         self._randomness = randomness
-        self._partial: dict[FileHash, _Partial] = {}
-        self._open: OrderedDict[FileHash, tuple[SealedFile, PieceTree]] = OrderedDict()
+        self._files: Final = CompleteFiles(self._folder, key, randomness)
+        self._partial: dict[FileHash, FileDraft] = {}
+        self._open = OrderedDict[FileHash, tuple[SealedFile | SplitFile, PieceTree]]()
 
     def load(self) -> list[HeldFile]:
         """Return the stored files, and delete the leftovers of a crash.
@@ -165,36 +137,51 @@ class FileStore:
         with disk_errors():
             self._folder.mkdir(mode=0o700, exist_ok=True)
             for path in self._folder.iterdir():
-                if path.suffix == _NEW:
+                if path.suffix == NEW_SUFFIX:
                     path.unlink()
-                if path.suffix:
+                if path.suffix or path.name.startswith(CHUNK_PREFIX):
                     continue
                 try:
-                    file = self._opened(path)
+                    file = self._files.load(path)
                 except DamagedError:
-                    self._aside.mkdir(mode=0o700, parents=True, exist_ok=True)
-                    path.replace(self._aside / path.name)
+                    self._set_aside(path)
                     continue
-                file.close()
                 used_ms = int(path.stat().st_mtime * 1000)
                 held.append(HeldFile(file.hash, file.size, used_ms))
+            for path in self._files.chunks.unreferenced():
+                try:
+                    SealedFile.open(path, self._key).close()
+                    path.unlink()
+                except DamagedError:
+                    self._set_aside(path)
         return held
+
+    def _set_aside(self, path: Path) -> None:
+        self._aside.mkdir(mode=0o700, parents=True, exist_ok=True)
+        path.replace(self._aside / path.name)
 
     def begin(self) -> NewFile:
         """Begin to add a file, in pieces; raises a `StoreError`."""
         salt = self._randomness(SALT_BYTES)
-        path = self._folder / f"{salt[:16].hex()}{_NEW}"
+        path = new_path(self._folder, salt)
         with disk_errors():
-            return NewFile(SealedFile.create(path, self._key, salt), path, self.path)
+            file = SealedFile.create(path, self._key, salt)
+        return NewFile(FileDraft(file, path, self._files.chunks), self._files)
 
     def add(
         self, chunks: Iterable[bytes], likely: FileHash | None = None
     ) -> WantedFile:
         """Store a file durably from chunks of any size; return its hash, size and tree.
 
-        Nothing is written if it equals the stored file with the hash `likely`. Raises a
-        `StoreError`, such as `DiskFullError`; then no part of the file remains.
+        Nothing is written if it equals the stored file with the hash `likely`, or else
+        one that begins like it. Raises a `StoreError`, such as `DiskFullError`; then no
+        part of the file remains.
         """
+        rest = iter(partial(ByteReader(chunks).read, PIECE_BYTES), b"")
+        first = next(rest, b"")
+        chunks = chain([first], rest)
+        if likely is None and len(first) == PIECE_BYTES:
+            likely = min(self._files.beginning_like([piece_hash(first)]), default=None)
         if likely is not None:
             compared = self._compared(likely, chunks)
             if isinstance(compared, WantedFile):
@@ -256,7 +243,7 @@ class FileStore:
     def reuse(
         self, file: FileHash, hashes: Sequence[bytes], former: FileHash
     ) -> list[int]:
-        """Copy the pieces with these verified hashes from `former` to a partial file;
+        """Give a partial file the pieces with these verified hashes that `former` has;
         return the indexes of all its stored pieces.
         """
         partial = self._partial[file]
@@ -270,40 +257,40 @@ class FileStore:
                 if hashed in places and not partial.pieces[index]:
                     content = old.read_piece(places[hashed])
                     if len(content) == piece_bytes(partial.file.size, index):
-                        partial.file.write_piece(index, content)
-                        partial.note(index, content, hashed)
+                        partial.write(index, content, hashed, is_shared=True)
         return [index for index, piece in enumerate(partial.pieces) if piece]
 
     def partial_piece(self, file: FileHash, index: int) -> bytes:
         """Return a piece of a file that is being fetched, or raise a `StoreError`."""
         with disk_errors():
-            return self._partial[file].file.read_piece(index)
+            return self._partial[file].read(index)
 
     def resume(self, wanted: WantedFile) -> list[int]:
         """Start or resume fetching a file; return the indexes of its stored pieces."""
         self.pause(wanted.hash)
-        pieces = [b""] * piece_count(wanted.size)
         with disk_errors():
-            file = self._resumed(wanted)
-            partial = self._partial[wanted.hash] = _Partial(file, pieces)
-            for index in range(len(pieces)):
+            partial = self._partial[wanted.hash] = self._resumed(
+                wanted.hash, wanted.size
+            )
+            for index in range(len(partial.pieces)):
                 with suppress(DamagedError):
-                    content = file.read_piece(index)
+                    content = partial.file.read_piece(index)
                     partial.note(index, content, piece_hash(content))
-        return [index for index, piece in enumerate(pieces) if piece]
+        return [index for index, piece in enumerate(partial.pieces) if piece]
 
-    def _resumed(self, wanted: WantedFile) -> SealedFile:
+    def _resumed(self, hash_: FileHash, size: int) -> FileDraft:
         """Open the partly fetched file, or create an empty one."""
-        path = self.path(wanted.hash).with_suffix(_PART)
+        path, file = self.path(hash_).with_suffix(_PART), None
         with suppress(FileNotFoundError, DamagedError):
-            file = self._opened(path)
-            if file.size == wanted.size:
-                return file
-            file.close()  # another node had described it wrongly
-        path.unlink(missing_ok=True)
-        file = SealedFile.create(path, self._key, self._randomness(SALT_BYTES))
-        file.write_head(wanted.hash, wanted.size)
-        return file
+            file = SealedFile.open(path, self._key)
+            if file.size != size or file.is_split:  # it was described wrongly
+                file.close()
+                file = None
+        if file is None:
+            path.unlink(missing_ok=True)
+            file = SealedFile.create(path, self._key, self._randomness(SALT_BYTES))
+            file.write_head(hash_, size)
+        return FileDraft(file, path, self._files.chunks, piece_count(size))
 
     def is_begun(self, file: FileHash) -> bool:
         """Whether a file is being fetched."""
@@ -323,8 +310,7 @@ class FileStore:
         hashed = piece_hash(content)
         check_piece(hashed, index, len(partial.pieces), proof, wanted.root)
         with disk_errors():
-            partial.file.write_piece(index, content)
-        partial.note(index, content, hashed)
+            partial.write(index, content, hashed)
 
     def finish(self, file: FileHash) -> bool:
         """Make a fully fetched file durable; return whether its hash matches.
@@ -332,36 +318,47 @@ class FileStore:
         If not, its description was wrong, and it is deleted.
         """
         partial = self._partial.pop(file)
-        path = self.path(file).with_suffix(_PART)
-        with disk_errors(), closing(partial.file):
+        with disk_errors(), closing(partial):
             if partial.digest() != file:
-                path.unlink()
+                partial.path.unlink()
                 return False
-            partial.file.write_hashes(partial.pieces)
-            partial.file.flush()
-            path.replace(self.path(file))
-            platform.flush_path(self._folder)
+            self._files.put(partial, file, partial.file.size)
         return True
 
     def pause(self, file: FileHash) -> None:
         """Stop fetching a file; its stored pieces remain for `resume`."""
         partial = self._partial.pop(file, None)
         if partial is not None:
-            partial.file.close()
+            with disk_errors():
+                partial.close()
 
     def set_back(self, file: FileHash) -> None:
         """Turn a damaged file into a partial one; `resume` keeps its intact pieces."""
         self._close_given(file)
         path = self.path(file)
         with disk_errors():
-            path.replace(path.with_suffix(_PART))
+            with (
+                suppress(DamagedError, NotFoundError),
+                closing(self._found(file)) as opened,
+            ):
+                if isinstance(opened, SplitFile):
+                    self._join_intact(file, opened)
+                else:
+                    path.replace(path.with_suffix(_PART))
+            self._files.remove(file)
+
+    def _join_intact(self, file: FileHash, split: SplitFile) -> None:
+        with closing(self._resumed(file, split.size)) as draft:
+            for index in range(len(draft.pieces)):
+                with suppress(DamagedError):
+                    draft.file.write_piece(index, split.read_piece(index))
 
     def remove(self, file: FileHash) -> None:
         """Delete a file, whether complete or partial."""
         self.pause(file)
         self._close_given(file)
         with disk_errors():
-            self.path(file).unlink(missing_ok=True)
+            self._files.remove(file)
             self.path(file).with_suffix(_PART).unlink(missing_ok=True)
 
     def remove_parts(self, wanted: Collection[FileHash]) -> None:
@@ -416,20 +413,12 @@ class FileStore:
                 return WantedFile(file, opened.size, root)
         return self.read(file)
 
-    def _found(self, file: FileHash) -> SealedFile:
+    def _found(self, file: FileHash) -> SealedFile | SplitFile:
         with disk_errors():
-            try:
-                return self._opened(self.path(file))
-            except FileNotFoundError:
-                message = Message("file.not_here", "This file is not on this device.")
-                raise NotFoundError(message) from None
-
-    def _opened(self, path: Path) -> SealedFile:
-        return SealedFile.open(path, self._key)
+            return self._files.open(file)
 
     def path(self, file: FileHash) -> Path:
-        """Return the path of a complete file; its name does not reveal the hash."""
-        return self._folder / derive(self._key, _NAME_LABEL, context=file)[:16].hex()
+        return self._files.path(file)
 
 
 @contextmanager

@@ -1,5 +1,7 @@
 """The disk format of an attachment: a header, sealed pieces, then their hashes.
 
+The file of a *split* attachment has no pieces: they are chunks in files of their own.
+
 Specification: docs/protocol/files.md. Each file has a random salt, and so keys of its
 own: nothing is ever sealed twice under one key, also if a file is fetched again.
 """
@@ -7,12 +9,13 @@ own: nothing is ever sealed twice under one key, also if a file is fetched again
 import hashlib
 import os
 from collections.abc import Iterator
+from contextlib import closing, contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import IO, Final, Self
 
 from crdt.errors import DamagedError, ForgedError
-from crdt.keys.crypto import derive, open_once, seal_once
+from crdt.keys.crypto import Randomness, derive, open_once, seal_once
 from fractality_client import platform
 from fractality_client.messages import Message
 from transport.file_sync.frames import FileHash
@@ -24,6 +27,8 @@ from transport.file_sync.piece_tree import (
 )
 
 MAGIC: Final = b"fractality file 1\n"
+_SPLIT_MAGIC: Final = b"fractality file 2\n"
+NEW_SUFFIX: Final = ".new"
 SALT_BYTES: Final = 32
 _TAG_BYTES: Final = 16
 _SIZE_BYTES: Final = 8
@@ -44,14 +49,17 @@ class SealedFile:
     key: bytes = field(repr=False)
     hash: FileHash = _NO_HASH
     size: int = 0
+    is_split: bool = False
 
     @classmethod
-    def create(cls, path: Path, key: bytes, salt: bytes) -> Self:
+    def create(
+        cls, path: Path, key: bytes, salt: bytes, *, is_split: bool = False
+    ) -> Self:
         """Create a file without a header yet; `key` is the home's key for all files."""
         flags = os.O_RDWR | os.O_CREAT | os.O_EXCL
         descriptor = platform.open_file(path, flags)
-        platform.write_at(descriptor, MAGIC + salt, 0)
-        return cls(descriptor, derive(key, _KEY_LABEL, salt=salt))
+        platform.write_at(descriptor, (_SPLIT_MAGIC if is_split else MAGIC) + salt, 0)
+        return cls(descriptor, derive(key, _KEY_LABEL, salt=salt), is_split=is_split)
 
     @classmethod
     def open(cls, path: Path, key: bytes) -> Self:
@@ -61,18 +69,22 @@ class SealedFile:
         """
         opened = cls(platform.open_file(path, os.O_RDWR), b"")
         try:
-            head = platform.read_at(opened.descriptor, HEAD_BYTES, 0)
-            start = len(MAGIC) + SALT_BYTES
-            if head[: len(MAGIC)] != MAGIC:
-                raise _damaged()
-            opened.key = derive(key, _KEY_LABEL, salt=head[len(MAGIC) : start])
-            plain = opened.opened(_HEAD_INDEX, head[start:])
+            opened.read_head(platform.read_at(opened.descriptor, HEAD_BYTES, 0), key)
         except OSError, DamagedError:
             opened.close()
             raise
-        opened.hash = FileHash(plain[:HASH_BYTES])
-        opened.size = int.from_bytes(plain[HASH_BYTES:])
         return opened
+
+    def read_head(self, head: bytes, key: bytes) -> None:
+        """Take the file's key, hash and size from its header; raises `DamagedError`."""
+        if not head.startswith((MAGIC, _SPLIT_MAGIC)):
+            raise damaged()
+        start = len(MAGIC) + SALT_BYTES
+        self.is_split = head.startswith(_SPLIT_MAGIC)
+        self.key = derive(key, _KEY_LABEL, salt=head[len(MAGIC) : start])
+        plain = self.opened(_HEAD_INDEX, head[start:])
+        self.hash = FileHash(plain[:HASH_BYTES])
+        self.size = int.from_bytes(plain[HASH_BYTES:])
 
     def write_head(self, hash_: FileHash, size: int) -> None:
         """Write the header, with the file's hash and size."""
@@ -92,21 +104,29 @@ class SealedFile:
             index, platform.read_at(self.descriptor, size, _offset(index))
         )
 
-    def write_hashes(self, pieces: list[bytes]) -> None:
-        """Write the hashes of all pieces behind them: then the file is complete."""
+    def complete(self, hash_: FileHash, size: int, pieces: list[bytes]) -> None:
+        """Write the header unless it is there, and the hashes of all pieces. Return
+        when the file is on the disk.
+        """
+        if not self.hash:
+            self.write_head(hash_, size)
         sealed = self._sealed(_TREE_INDEX, b"".join(pieces))
         platform.write_at(self.descriptor, sealed, self._end)
+        platform.flush(self.descriptor)
 
     def read_hashes(self) -> list[bytes]:
         """Return the hashes of all pieces, or raise `DamagedError`."""
-        size = piece_count(self.size) * HASH_BYTES
-        sealed = platform.read_at(self.descriptor, size + _TAG_BYTES, self._end)
-        plain = self.opened(_TREE_INDEX, sealed)
-        return [plain[at : at + HASH_BYTES] for at in range(0, size, HASH_BYTES)]
+        return self.opened_hashes(
+            platform.read_at(self.descriptor, self.hashes_bytes, self._end)
+        )
 
-    def flush(self) -> None:
-        """Return when everything that was written is on the disk."""
-        platform.flush(self.descriptor)
+    def opened_hashes(self, sealed: bytes) -> list[bytes]:
+        plain = self.opened(_TREE_INDEX, sealed)
+        return [plain[at : at + HASH_BYTES] for at in range(0, len(plain), HASH_BYTES)]
+
+    @property
+    def hashes_bytes(self) -> int:
+        return piece_count(self.size) * HASH_BYTES + _TAG_BYTES
 
     def close(self) -> None:
         """Close the file, if it is open.
@@ -121,6 +141,8 @@ class SealedFile:
     @property
     def _end(self) -> int:
         """The offset behind the last piece."""
+        if self.is_split:
+            return HEAD_BYTES
         last = piece_count(self.size) - 1
         return _offset(last) + piece_bytes(self.size, last) + _TAG_BYTES
 
@@ -132,34 +154,55 @@ class SealedFile:
         try:
             return open_once(self._key_of(index), sealed)
         except ForgedError, ValueError:  # the latter if it is shorter than a tag
-            raise _damaged() from None
+            raise damaged() from None
 
     def _key_of(self, index: int) -> bytes:
         return derive(self.key, _PIECE_LABEL, context=index.to_bytes(8))
 
 
-def verified_chunks(file: IO[bytes], key: bytes, hash_: FileHash) -> Iterator[bytes]:
-    """Yield a sealed file's bytes; raise `DamagedError` unless they match `hash_`."""
+@contextmanager
+def new_file(
+    folder: Path, key: bytes, randomness: Randomness, *, is_split: bool = False
+) -> Iterator[tuple[SealedFile, Path]]:
+    """Yield a temporary file and its path; it is deleted unless it is renamed."""
+    salt = randomness(SALT_BYTES)
+    path = new_path(folder, salt)
+    try:
+        with closing(SealedFile.create(path, key, salt, is_split=is_split)) as file:
+            yield file, path
+    finally:
+        path.unlink(missing_ok=True)
+
+
+def new_path(folder: Path, salt: bytes) -> Path:
+    return folder / f"{salt[:16].hex()}{NEW_SUFFIX}"
+
+
+def verified_chunks(
+    file: IO[bytes], key: bytes, hash_: FileHash, listed: list[bytes]
+) -> Iterator[bytes]:
+    """Yield a sealed file's bytes; raise `DamagedError` unless they match `hash_`.
+
+    The hashes of a split file's chunks are added to `listed`.
+    """
 
     def read(count: int) -> bytes:
         try:
             return file.read(count)
         except OSError:  # a bad sector costs only this file
-            raise _damaged() from None
+            raise damaged() from None
 
-    head, start = read(HEAD_BYTES), len(MAGIC) + SALT_BYTES
-    own = SealedFile(_CLOSED, derive(key, _KEY_LABEL, salt=head[len(MAGIC) : start]))
-    plain = own.opened(_HEAD_INDEX, head[start:])
-    size, whole = int.from_bytes(plain[HASH_BYTES:]), hashlib.sha256()
+    own, whole = SealedFile(_CLOSED, b""), hashlib.sha256()
+    own.read_head(head := read(HEAD_BYTES), key)
     yield head
-    for index in range(piece_count(size)):
-        sealed = read(piece_bytes(size, index) + _TAG_BYTES)
+    for index in range(0 if own.is_split else piece_count(own.size)):
+        sealed = read(piece_bytes(own.size, index) + _TAG_BYTES)
         whole.update(own.opened(index, sealed))
         yield sealed
-    sealed = read(piece_count(size) * HASH_BYTES + _TAG_BYTES)
-    own.opened(_TREE_INDEX, sealed)
-    if not head.startswith(MAGIC) or whole.digest() != hash_:
-        raise _damaged()
+    hashes = own.opened_hashes(sealed := read(own.hashes_bytes))
+    if (own.hash if own.is_split else whole.digest()) != hash_:
+        raise damaged()
+    listed += hashes if own.is_split else ()
     yield sealed
 
 
@@ -172,7 +215,7 @@ def _offset(index: int) -> int:
     return HEAD_BYTES + index * (PIECE_BYTES + _TAG_BYTES)
 
 
-def _damaged() -> DamagedError:
+def damaged() -> DamagedError:
     return DamagedError(
         Message(
             "file.damaged",

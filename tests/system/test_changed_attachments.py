@@ -65,7 +65,7 @@ def test_saves_cost_their_changes(two):
 
     assert received(desk) - before < 1_000_000
     assert desk.api.request("GET", path).content == versions[-1]
-    wait_until(lambda: max(map(stored_bytes, two)) < 3.2 * len(BOOK))
+    wait_until(lambda: max(map(stored_bytes, two)) < 1.2 * len(BOOK))
     history = f"{node_path('book')}/history"
     gone = [False, True, True, True, True, False, False]
     wait_until(lambda: [e["gone"] for e in desk.api.get(history)["items"]] == gone)

@@ -3,10 +3,13 @@
 import os
 import shutil
 import socket
+from functools import partial
 from pathlib import Path
 
 import pytest
 
+from daemon.core.home.home import automatic_folder
+from tests.support.daemons.backups import back_up_on_day, latest_backups
 from tests.support.daemons.command_line import CommandLine
 from tests.support.daemons.daemons import make_home, node_path, serving, wait_until
 from tests.support.runs.requirements import unavailable
@@ -109,6 +112,42 @@ def test_a_bad_attachment_is_named(lost, tmp_path, fault):
         ran = CommandLine(tmp_path / "new").run("restore", str(file), flag, input=words)
         assert ran.exit_code == status
         assert f"{fault}: 1 attachment.\n  plan.png" in ran.stdout
+
+
+def test_a_changed_attachment_is_restored_and_erased(tmp_path):
+    """Its versions share chunks. The schedule has copied the first one whole."""
+    vault, disk, home = (tmp_path / each for each in ("vault", "disk", "home"))
+    words, content = make_home(home).words, os.urandom(1_000_000)
+    vault.mkdir()
+    disk.mkdir()
+    (vault / "plan.png").write_bytes(content)
+    with serving(home) as daemon:
+        run = CommandLine(home).run
+        run("folder", "add", str(vault))
+        wait_until(lambda: daemon.api.space()["nodes"] == 1 and is_in_step(daemon.api))
+        back_up_on_day(daemon, 1)
+        (vault / "plan.png").write_bytes(content := content + b"more")
+        wait_until(lambda: picture(daemon.api) == content)
+        back_up_on_day(daemon, 2)
+        copies = partial(automatic_folder(home).glob, "*-files/*")
+        names = {each.name for each in (home / "files").iterdir()}
+        wait_until(lambda: {each.name for each in copies()} == names)
+        shutil.copytree(automatic_folder(home), disk, dirs_exist_ok=True)
+        assert run("backup", str(tmp_path / "whole")).exit_code == 0
+        assert sum(each.startswith("chunk-") for each in names) == 5
+
+        assert run("erase", "plan.png", "--yes").exit_code == 0
+        latest_backups(home)
+        assert [*(home / "files").iterdir(), *copies()] == []
+
+    for file in (tmp_path / "whole", scheduled := max(disk.glob("*.backup"))):
+        new = tmp_path / f"from {file.name}"
+        CommandLine(new).run("restore", str(file), "--key-file", input=words)
+        with serving(new) as daemon:
+            assert picture(daemon.api) == content
+    max(disk.glob("*-files/chunk-*"), key=os.path.getsize).unlink()
+    checked = CommandLine(new).run("restore", "--check", str(scheduled), input=words)
+    assert "Damaged: 1 attachment.\n  plan.png" in checked.stdout
 
 
 def test_a_recovery_only_reads_its_folder(lost, tmp_path):

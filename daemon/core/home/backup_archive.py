@@ -17,7 +17,7 @@ from msgspec.structs import replace
 from crdt.errors import DamagedError
 from crdt.replica.backup import NOT_A_BACKUP
 from daemon.core.home.archive_members import ArchiveMembers
-from daemon.core.home.home import FILES_NAME
+from daemon.core.home.home import CHUNK_PREFIX, FILES_NAME
 from daemon.core.home.space_folders import SPACES_NAME
 from fractality_client import platform
 
@@ -71,15 +71,25 @@ def member_chunks(name: str, file: IO[bytes]) -> Iterator[bytes]:
     yield bytes(-member.size % tarfile.BLOCKSIZE)
 
 
+def attachment_paths(home: Path) -> Iterator[Path]:
+    """Yield the complete attachments of a home or a shared space, and their chunks.
+
+    The chunks are listed last: an attachment may be split before the caller opens it.
+    """
+    for is_chunk in (False, True):
+        for path in sorted((home / FILES_NAME).glob("*")):
+            if not path.suffix and path.name.startswith(CHUNK_PREFIX) == is_chunk:
+                yield path
+
+
 def attachment_chunks(home: Path) -> Iterator[bytes]:
-    """Yield the whole attachments of a home or a shared space as members."""
-    for path in sorted((home / FILES_NAME).glob("*")):
-        if not path.suffix:
-            with (
-                suppress(FileNotFoundError),  # it was deleted meanwhile
-                open(path, "rb", opener=platform.open_file) as file,
-            ):
-                yield from member_chunks(f"{FILES_NAME}/{path.name}", file)
+    """Yield the complete attachments of a home or a shared space as members."""
+    for path in attachment_paths(home):
+        with (
+            suppress(FileNotFoundError),  # it was deleted meanwhile
+            open(path, "rb", opener=platform.open_file) as file,
+        ):
+            yield from member_chunks(f"{FILES_NAME}/{path.name}", file)
 
 
 class BackupArchive(ArchiveMembers):

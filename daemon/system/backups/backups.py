@@ -24,6 +24,7 @@ import msgspec
 from crdt.errors import FractalityError, StoreError
 from crdt.store.key_sources import RECORD_NAME
 from crdt.store.private_files import write_private
+from daemon.core.home.backup_archive import attachment_paths
 from daemon.core.home.home import BACKED_UP_NAME, FILES_NAME, LAST_AUTOMATIC_NAME
 from daemon.system.backups.backup_writer import BackupSource, BackupWriter, MadeBackup
 from daemon.system.finding import CheckFailedError
@@ -94,24 +95,20 @@ def copy_attachments(
     Raises `OSError` before less than `reserved` bytes are free there, or if `is_over`
     is set.
     """
-    source = home / FILES_NAME
-    if not source.is_dir():
+    if not (home / FILES_NAME).is_dir():
         return
     folder.mkdir(mode=0o700, exist_ok=True)
-    for name in _whole(home) - {path.name for path in folder.iterdir()}:
-        with (
-            suppress(FileNotFoundError),
-            open(source / name, "rb", opener=platform.open_file) as file,
-        ):
-            size = os.fstat(file.fileno()).st_size
+    copied = {each.name: each.stat().st_size for each in folder.iterdir()}
+    for path in attachment_paths(home):
+        with suppress(FileNotFoundError):
+            # A smaller copy lists chunks that the home may not have any more.
+            if (size := path.stat().st_size) <= copied.get(path.name, -1):
+                continue
             if shutil.disk_usage(folder).free < size + reserved:
                 raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
-            chunks = iter(partial(file.read, _CHUNK_BYTES), b"")
-            copy_whole(chunks, folder / name, is_over)
-
-
-def _whole(home: Path) -> set[str]:
-    return {path.name for path in (home / FILES_NAME).glob("*") if not path.suffix}
+            with open(path, "rb", opener=platform.open_file) as file:
+                chunks = iter(partial(file.read, _CHUNK_BYTES), b"")
+                copy_whole(chunks, folder / path.name, is_over)
 
 
 def forget_deleted(home: Path, folder: Path, before: float) -> None:
@@ -119,7 +116,7 @@ def forget_deleted(home: Path, folder: Path, before: float) -> None:
 
     A marker dates each deletion.
     """
-    whole = _whole(home)
+    whole = {path.name for path in attachment_paths(home)}
     for path in [each for each in folder.glob("*") if not each.suffix]:
         mark = path.with_suffix(_DELETED)
         if path.name in whole:

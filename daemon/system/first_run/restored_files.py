@@ -21,9 +21,9 @@ from crdt.read_model.rows import NODE_COLUMNS, to_node
 from crdt.store.database import Database
 from crdt.store.settings import read_files_key
 from crdt.store.sqlite_errors import store_errors
+from daemon.attachments.complete_files import CompleteFiles
 from daemon.attachments.described import described_file, hash_of
 from daemon.attachments.editor_files import decode_editor_files
-from daemon.attachments.file_store import FileStore
 from daemon.attachments.sealed_file import verified_chunks
 from daemon.core.home.backup_archive import BackupArchive
 from daemon.core.home.home import FILES_NAME
@@ -68,17 +68,27 @@ def take_attachments(
     `is_copied`, also copy them into the store's home.
     """
     key = read_files_key(database.writer) or secrets.token_bytes(KEY_BYTES)
-    store = FileStore(database.home, key, secrets.token_bytes)
+    files = CompleteFiles(database.home / FILES_NAME, key, secrets.token_bytes)
     is_packed = archive is not None and archive.contents().attachments
     found.included = is_packed or bool(SCHEDULED_NAME.fullmatch(backup.name))
-    for file, label in _described(database).items():
-        path, is_there, is_whole = store.path(file), False, False
-        for source in _copies(path.name, archive, folders):
+    taken: dict[Path, bool | None] = {}
+
+    def take(file: FileHash, path: Path) -> bool | None:
+        """Return whether a file or chunk is intact; None if there is no copy."""
+        for source in () if path in taken else _copies(path.name, archive, folders):
             with source:
-                is_there = True
-                is_whole = _take(source, key, file, path if is_copied else None)
-            if is_whole:
+                listed = _take(source, key, file, path if is_copied else None)
+            chunks = (take(FileHash(e), files.chunks.path(e)) for e in listed or ())
+            taken[path] = listed is not None and all(chunks)
+            if taken[path]:
                 break
+            if is_copied:
+                path.unlink(missing_ok=True)
+        return taken.setdefault(path, None)
+
+    for file, label in _described(database).items():
+        is_whole = take(file, files.path(file))
+        is_there = is_whole is not None
         found.included |= is_there
         if label is None:
             continue
@@ -116,21 +126,24 @@ def _copies(
             yield (folder / name).open("rb")
 
 
-def _take(source: IO[bytes], key: bytes, file: FileHash, target: Path | None) -> bool:
-    """Return whether a sealed file is intact; if so, copy it to `target`, if given."""
-    chunks = verified_chunks(source, key, file)
+def _take(
+    source: IO[bytes], key: bytes, file: FileHash, target: Path | None
+) -> list[bytes] | None:
+    """Copy a sealed file to `target`, if given. Return the hashes of the chunks that it
+    needs; None if it is damaged.
+    """
+    listed: list[bytes] = []
+    chunks = verified_chunks(source, key, file, listed)
     try:
         if target is None:
             for _ in chunks:
                 pass
-            return True
+            return listed
         target.parent.mkdir(mode=0o700, exist_ok=True)
         with open(target, "wb", opener=platform.open_file) as copy:
             copy.writelines(chunks)
             copy.flush()
             platform.flush(copy.fileno())
     except DamagedError:
-        if target is not None:
-            target.unlink()
-        return False
-    return True
+        return None
+    return listed

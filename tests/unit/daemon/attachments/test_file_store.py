@@ -135,7 +135,7 @@ def test_a_broken_off_file_leaves_nothing(home: Path) -> None:
 
     left = store.begin()
     left.write(LONG)
-    left._file.close()  # noqa: SLF001  # as the system does after a crash
+    left._draft.file.close()  # noqa: SLF001  # as after a crash
     assert opened(home).load() == []
     assert list((home / "files").iterdir()) == []
 

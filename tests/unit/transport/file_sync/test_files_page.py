@@ -47,6 +47,18 @@ def on_the_disk() -> bytes:
         return path.name.encode() + b" " + path.read_bytes()
 
 
+def split_on_the_disk() -> dict[str, str]:
+    """Return the SHA-256 of each file of such a home with two versions, by name."""
+    with scratch_folder() as home:
+        salts = (bytes([each]) * 32 for each in range(9))
+        store = FileStore(home, b"\x01" * 32, lambda _: next(salts))
+        store.load()
+        for ending in (b"", CONTENT):
+            store.add([bytes(piece_tree.PIECE_BYTES), CONTENT, ending])
+        paths = sorted((home / "files").iterdir())
+        return {e.name: hashlib.sha256(e.read_bytes()).hexdigest() for e in paths}
+
+
 def test_the_example_is_what_the_code_writes() -> None:
     """Frames, and the file on the disk, are those of the vector and of the page."""
     name, content = on_the_disk().split(b" ", 1)
@@ -55,6 +67,7 @@ def test_the_example_is_what_the_code_writes() -> None:
         "frames": [encode(each).hex() for each in FRAMES],
         "name": name.decode(),
         "file": content.hex(),
+        "split": split_on_the_disk(),
     }
     example = re.sub(r"\s", "", PAGE.split("## Example")[1])
     for shown in (*VECTOR["frames"], VECTOR["name"], VECTOR["file"]):
