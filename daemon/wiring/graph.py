@@ -196,7 +196,7 @@ async def open_notes_folders(
 ) -> NotesFolders:
     """Start to sync the notes folders."""
     personal = store.personal.notes_folders if store.personal else None
-    in_threads = AttachmentsInThreads(files)
+    links.canvases = in_threads = AttachmentsInThreads(files)
     folders = NotesFolders(
         store.home,
         store.owner,

@@ -225,6 +225,24 @@ def test_a_restored_note_has_its_links_before_a_namesake_comes(person):
     assert person.meant(day, "Why?") == old
 
 
+@pytest.mark.parametrize("way", ["new", "restored"])
+def test_a_nearer_namesake_takes_no_link_of_a_note_or_a_card(person, way):
+    """The person has chosen its folder, so it keeps its name."""
+    card = '{"nodes":[{"id":"1","type":"text","text":"[[%s]]"}],"edges":[]}'
+    files = {"a/b/Todo.md": "old", "Day.md": "[[Todo]]", "Wall.canvas": card % "Todo"}
+    person.add_vault(files | ({"Todo.md": "new"} if way == "restored" else {}))
+
+    if way == "new":
+        person.ask("POST", "/v1/tree/notes", name="Todo", folder="notes", body="new")
+    else:
+        person.ask("DELETE", node_path("Todo"))
+        person.wait_files(*files)
+        person.ask("POST", node_path("Todo", "/restore"))
+
+    kept = {"Day.md": "[[a/b/Todo]]", "Wall.canvas": card % "a/b/Todo"}
+    wait_until(lambda: read_files(person.vault) == files | kept | {"Todo.md": "new"})
+
+
 def test_a_taken_name_is_numbered_in_any_spelling(person):
     """A typed `.md` is no part of the name."""
     person.add_vault({"Barn.md": "old"})

@@ -30,6 +30,9 @@ FILES = {
     "deep/shed-2027.md": "# A new shed\nplanks\n",
     "deep/fence-1.md": "# A fence\n",
     "Bills.md": "mine\n",
+    "Trip.md": "[[Tent]] [[Stove]]\n",
+    "deep/er/Tent.md": "mine\n",
+    "deep/er/Stove.md": "mine\n",
     "Shop.md": "[[List]] [[er/List]] [[Rules]] [[Draft]]\n",
     "deep/er/Draft.md": "mine\n",
     "Home/Roof.md": "---\naliases: [The top]\n---\n[[Diary]] [[Plan]] [[Bills]]\n",
@@ -203,6 +206,17 @@ def test_a_personal_rename_takes_no_link_from_a_shared_note_nor_gives_it_one(own
         wish = {"paths": [f"notes/{path}"], "name": name}
         assert owner.daemon.api.request("POST", "/v1/tree/move", wish).status == 200
         assert owner.text("Shop.md") == f"[[List]] {text}\n"
+
+
+def test_a_new_shared_note_takes_no_personal_link(owner):
+    """Its path is shorter than that of the personal namesake."""
+    home = in_space(owner.daemon, owner.spaces["Home/"])
+
+    home.request("POST", "/v1/tree/notes", {"name": "Tent", "folder": "Home"})
+    home.request("POST", "/v1/thoughts", {"text": "Stove", "place": {}})
+
+    assert owner.text("Trip.md") == "[[deep/er/Tent]] [[deep/er/Stove]]\n"
+    assert owner.meant("Trip.md", "Stove") == owner.locate("Home/Stove.md")
 
 
 def test_a_moved_note_keeps_its_file_name(owner):

@@ -261,7 +261,7 @@ async def post_tree_note(call: ScopedCall, body: NewNote) -> web.Response:
     call.service.owner.check_writable()
     check_metadata(body.metadata)
     given = await asyncio.to_thread(GivenNote, body.body, body.metadata)
-    step = secrets.token_bytes(REQUEST_BYTES)
+    step, foreign = secrets.token_bytes(REQUEST_BYTES), await foreign_files(call)
 
     def change(request: LinkRequest) -> str:
         from daemon.notes.moving.folder_tree import FolderTree
@@ -278,10 +278,12 @@ async def post_tree_note(call: ScopedCall, body: NewNote) -> web.Response:
         )
         commands = given.creating(replica, key, path, scope.usual_network)
         apply_whole(replica, commands, request.now_ms, step)
+        request.admit([key], foreign)
         request.link_created(NodeKey(key))
         return key
 
-    node = call.service.reader.node(await call.service.wikilinks.run(change, step))
+    key, _ = await keeping_links(call, lambda: call.service.wikilinks.run(change, step))
+    node = call.service.reader.node(key)
     return json_response(document(call, node), HTTPStatus.CREATED)
 
 

@@ -18,7 +18,7 @@ from crdt.ids import NodeKey
 from crdt.read_model.graph_view import body_text
 from crdt.replica.replica import Replica
 from daemon.api import shapes
-from daemon.api.graph.vaults import foreign_files
+from daemon.api.graph.vaults import foreign_files, keeping_links
 from daemon.api.problems import Problem, ProblemError, problem_of
 from daemon.api.routing import Call, route
 from daemon.core.writer.bulk import (
@@ -141,7 +141,12 @@ async def post_batch(call: Call, query: shapes.LinksQuery) -> web.StreamResponse
             else:
                 foreign = await foreign_files(call) if changes_names else ()
                 linked = partial(_linked, apply, lines, query.links, foreign)
-                result, problems = await call.service.wikilinks.run(linked, request)
+                run = partial(call.service.wikilinks.run, linked, request)
+                result, problems = (
+                    (await keeping_links(call, run))[0]
+                    if changes_names
+                    else await run()
+                )
             line += len(lines)
             applied += result.count
             failed += len(result.refusals)

@@ -181,6 +181,7 @@ async def post_daily_note(call: ScopedCall, body: DailyNoteContent) -> web.Respo
             )
         key, commands = note.creating(given, synced, scope)
         apply_whole(replica, commands, request.now_ms, step)
+        request.admit([key])
         request.link_created(key)
         return key, True
 

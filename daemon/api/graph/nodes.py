@@ -43,7 +43,7 @@ from daemon.api.cursors import (
 )
 from daemon.api.graph.node_documents import document, documents
 from daemon.api.graph.time_series import bounds, stream_document
-from daemon.api.graph.vaults import foreign_files
+from daemon.api.graph.vaults import foreign_files, keeping_links
 from daemon.api.graph.writes import asked, write
 from daemon.api.problems import ProblemError
 from daemon.api.routing import Call, ScopedCall, json_response, route
@@ -135,7 +135,8 @@ async def restore_node(call: Call) -> web.Response:
         request.admit([outcome.key] if is_trashed else (), foreign)
         return outcome.key
 
-    node = call.service.reader.node(await call.service.wikilinks.run(restore))
+    restored, _ = await keeping_links(call, lambda: call.service.wikilinks.run(restore))
+    node = call.service.reader.node(restored)
     return json_response(document(call, node))
 
 

@@ -28,7 +28,7 @@ from crdt.unicode_forms import normalized
 from daemon.api.graph import thought_shapes as shapes
 from daemon.api.graph.batch import REQUEST_BYTES
 from daemon.api.graph.node_documents import document
-from daemon.api.graph.vaults import foreign_files
+from daemon.api.graph.vaults import foreign_files, keeping_links
 from daemon.api.graph.writes import asked
 from daemon.api.routing import Call, json_response, route
 from daemon.circles.publishing.bridge import Wisdom
@@ -108,9 +108,8 @@ async def _add(call: Call, key: NodeKey, thought: shapes.ThoughtContent) -> None
     is_placed = thought.place is not None or may_have_front(thought.body)
     if is_placed and await service.owner.run(_has_folders):
         foreign = await foreign_files(call)
-        await service.wikilinks.run(
-            partial(_add_placed, call, key, thought, create, foreign=foreign), request
-        )
+        add = partial(_add_placed, call, key, thought, create, foreign=foreign)
+        await keeping_links(call, lambda: service.wikilinks.run(add, request))
         return
     await service.owner.run(create)
     text = f"{thought.text}\n{thought.body}"

@@ -4,7 +4,7 @@ Rule: a program sees only its own space, and a phone only the spaces granted to 
 note parsers are slow to import, so they load only if a vault has a shared folder.
 """
 
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Sequence
 from pathlib import Path, PurePath
 from typing import TYPE_CHECKING
 
@@ -19,6 +19,7 @@ from daemon.spaces.open_space import vault_around
 if TYPE_CHECKING:
     from daemon.notes.link_tracking.vault_links import VaultLinks
     from daemon.notes.link_tracking.vault_moves import MovedFile
+    from daemon.notes.link_tracking.vault_names import PartFile
     from daemon.notes.links.source_names import ForeignFile
 
 
@@ -121,7 +122,7 @@ async def foreign_files(call: ScopedCall) -> list[ForeignFile]:
 async def keeping_links[Result](
     call: ScopedCall, change: Callable[[], Awaitable[Result]]
 ) -> tuple[Result, int]:
-    """Make a change that may move shared files, and let personal links follow them.
+    """Make a change that may move or add shared files, and update personal links.
 
     Returns its result, and how many personal nodes were changed.
     """
@@ -132,21 +133,25 @@ async def keeping_links[Result](
 
     before = await vault.all_files(call.service.space)
     result = await change()
-    moves = moved_files(before, await vault.all_files(call.service.space))
-    return result, await update_personal_links(call, vault, moves)
+    after, known = await vault.all_files(call.service.space), {e.node for e in before}
+    moves, new = moved_files(before, after), [e for e in after if e.node not in known]
+    return result, await update_personal_links(call, vault, moves, new)
 
 
 async def update_personal_links(
-    call: ScopedCall, vault: VaultLinks, moves: list[MovedFile]
+    call: ScopedCall,
+    vault: VaultLinks,
+    moves: list[MovedFile],
+    new: Sequence[PartFile] = (),
 ) -> int:
-    """Rewrite personal notes' links to moved files; return the number of
-    changed nodes.
+    """Rewrite personal notes' links to moved files, and those that `new` ones would
+    take; return the number of changed nodes.
     """
     from daemon.notes.link_tracking.vault_moves import follow_moves
 
     personal = call.service.personal or call.service
-    if not moves or not isinstance(personal, Service):
+    if not (moves or new) or not isinstance(personal, Service):
         return 0
     if personal.owner.replica.is_read_only:
         return 0
-    return await follow_moves(vault, moves, personal.space, personal.wikilinks)
+    return await follow_moves(vault, moves, personal.space, personal.wikilinks, new)

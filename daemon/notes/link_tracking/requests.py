@@ -16,6 +16,7 @@ from daemon.notes.links.deriving import LinkOptions
 from daemon.notes.links.linker import Linker
 from daemon.notes.links.program_pointers import noting
 from daemon.notes.links.source_names import ForeignFile
+from daemon.notes.moving.canvases import CanvasFiles, relink_canvases_around
 from daemon.notes.moving.given_texts import lifting_front, replacing_front
 from daemon.notes.moving.moving import apply_whole
 from daemon.notes.moving.newcomers import giving_way
@@ -27,7 +28,12 @@ class LinkRequest:
     """Changes texts and their edges as one undo step, in the owner thread."""
 
     def __init__(
-        self, linker: Linker, now_ms: int, request: bytes, scope: NodeScope = EVERYTHING
+        self,
+        linker: Linker,
+        now_ms: int,
+        request: bytes,
+        scope: NodeScope = EVERYTHING,
+        canvases: CanvasFiles | None = None,
     ) -> None:
         """`scope` is that of the program that asks."""
         self.linker = linker
@@ -35,6 +41,7 @@ class LinkRequest:
         self.now_ms = now_ms
         self.id = request
         self.scope = scope
+        self._canvases = canvases
 
     def apply(self, commands: Sequence[Executable]) -> None:
         """Carry out commands; those that are refused change nothing."""
@@ -76,7 +83,11 @@ class LinkRequest:
             self.apply([*giving_way(self.linker, node)])
         files = [e for e in map(self.names.node, keys) if e and origin_of(e)]
         with self.names.including(foreign):
-            commands = [*relink_around(self.linker, files)] if files else []
+            commands = [*relink_around(self.linker, files, self.scope)] if files else []
+            if self._canvases is not None:
+                commands += relink_canvases_around(
+                    self.linker, self._canvases, files, self.now_ms, self.scope
+                )
         self.apply(commands)
         for node in filter(None, map(self.names.node, keys)):
             if origin_of(node) is None:  # among namesakes, only its edge keeps a link

@@ -38,13 +38,23 @@ def moved_files(
 
 
 async def follow_moves(
-    vault: VaultLinks, moves: Sequence[MovedFile], space: str, personal: Wikilinks
+    vault: VaultLinks,
+    moves: Sequence[MovedFile],
+    space: str,
+    personal: Wikilinks,
+    new: Sequence[PartFile] = (),
 ) -> int:
-    """Update the links of the personal `space`; return in how many nodes."""
+    """Update the links of the personal `space`; return in how many nodes.
+
+    The `new` files were created or restored, and must take no link.
+    """
     ends = (end for each in moves for end in (each.before, each.after))
-    sought = {name for each in ends for name in each.file.last_names()}
-    files, arrived = await vault.files(sought), {each.after.node for each in moves}
+    sought = {name for each in (*ends, *new) for name in each.file.last_names()}
+    files = await vault.files(sought)
+    arrived = {each.node for each in (*(e.after for e in moves), *new)}
     stayed = [each for each in files if each.node not in arrived]
+    if not moves and not stayed:
+        return 0
     relinking = _Relinking(
         space,
         VaultNames(vault.parts, [*stayed, *(each.before for each in moves)]),

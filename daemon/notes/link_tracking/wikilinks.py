@@ -32,6 +32,7 @@ if TYPE_CHECKING:
     from daemon.notes.link_tracking.edited_text import EditedText
     from daemon.notes.link_tracking.requests import LinkRequest
     from daemon.notes.links.linker import Linker
+    from daemon.notes.moving.canvases import CanvasFiles
 
 logger = logging.getLogger(__name__)
 
@@ -84,6 +85,8 @@ class Wikilinks(RunningPart):
         self._clocks = clocks
         self._migration = NoteMigration(owner, clocks, self.linker)
         self._linker: Linker | None = None
+        self.canvases: CanvasFiles | None = None
+        """Set when the attachments have started."""
         self._events: list[Event] = []
         """Changes that were not looked at yet, up to one more than `_MANY`."""
         self._has_events = asyncio.Event()
@@ -140,8 +143,8 @@ class Wikilinks(RunningPart):
         def begin(replica: Replica) -> Result:
             from daemon.notes.link_tracking.requests import LinkRequest
 
-            linker = self.linker(replica)
-            return work(LinkRequest(linker, self._clocks.wall_ms(), request, scope))
+            linker, now_ms = self.linker(replica), self._clocks.wall_ms()
+            return work(LinkRequest(linker, now_ms, request, scope, self.canvases))
 
         return await self._owner.run(begin)
 

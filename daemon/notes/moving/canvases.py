@@ -5,6 +5,7 @@ of `relinking`. A canvas whose bytes are not on this device stays as it is.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from functools import partial
 from typing import Final, Protocol
 
@@ -21,9 +22,10 @@ from daemon.formats.markdown.attachments import media_type_of
 from daemon.formats.markdown.links import Dialect, link_places, replaced
 from daemon.notes.links.linker import Linker
 from daemon.notes.links.names import GraphNames, LinkScope
+from daemon.notes.links.thought_names import last_names
 from daemon.notes.moving.canvas_strings import card_strings
 from daemon.notes.moving.folder_tree import folders_of
-from daemon.notes.moving.relinking import KeptLinks
+from daemon.notes.moving.relinking import KeptLinks, LinkLostError
 
 _PATH_FIELDS: Final = ("file", "background")
 _MARK_DIGITS: Final = 16
@@ -56,32 +58,79 @@ def relink_canvases(
     names = linker.names
     origins = [(node.key, origin) for node in moved if (origin := origin_of(node))]
     after = {key: f"{origin.source}/{origin.item}" for key, origin in origins}
-    paths = {
-        path: key
-        for source in {origin.source for _, origin in origins}
-        for path, key in names.graph.read_store(
-            partial(read_files, prefix=f"{source}/")
-        )
-    }
-    canvases = [
-        _Canvas(names, node, path, text, follow, within=within)
-        for path, key in paths.items()
-        if is_canvas(path) and (node := names.node(key))
-        if (text := _text_of(node, files))
-    ]
+    paths = _paths_beside(names, moved)
+    canvases = [*_canvases(names, files, paths, follow, within)]
     if not canvases:
         return {}
     moves = {path: after.get(key, path) for path, key in paths.items()}
     with names.assuming(moved):
         changed = [(each.node, each.relinked(moves)) for each in canvases]
+    return {
+        node.key: [_storing(linker, files, node, text, now_ms)]
+        for node, text in changed
+        if text is not None
+    }
+
+
+def relink_canvases_around(
+    linker: Linker,
+    files: CanvasFiles,
+    arrived: Sequence[Node],
+    now_ms: int,
+    within: NodeScope,
+) -> Iterator[Executable]:
+    """Yield the commands that give the links in text cards the targets that they had
+    before the files `arrived`.
+    """
+    names = linker.names
+    paths = _paths_beside(names, [e for e in arrived if _has_namesake(names, e)])
+    with names.without(arrived):
+        canvases = [*_canvases(names, files, paths, str, within)]
+    unmoved = {path: path for path in paths}
+    for each in canvases:
+        with suppress(LinkLostError):  # no link can name its former target now
+            if (text := each.relinked(unmoved)) is not None:
+                yield _storing(linker, files, each.node, text, now_ms)
+
+
+def _has_namesake(names: GraphNames, node: Node) -> bool:
+    origin = origin_of(node)
+    source = origin and names.source(origin.source)
+    return any(source and len(source.called(e)) > 1 for e in last_names(node))
+
+
+def _paths_beside(names: GraphNames, nodes: Sequence[Node]) -> dict[str, NodeKey]:
+    """Return all files in the sources of `nodes`."""
+    return {
+        path: key
+        for source in {origin.source for origin in filter(None, map(origin_of, nodes))}
+        for path, key in names.graph.read_store(
+            partial(read_files, prefix=f"{source}/")
+        )
+    }
+
+
+def _canvases(
+    names: GraphNames,
+    files: CanvasFiles,
+    paths: Mapping[str, NodeKey],
+    follow: Callable[[str], str],
+    within: NodeScope,
+) -> Iterator[_Canvas]:
+    for path, key in paths.items():
+        node = names.node(key) if is_canvas(path) else None
+        if node and (text := _text_of(node, files)):
+            yield _Canvas(names, node, path, text, follow, within=within)
+
+
+def _storing(
+    linker: Linker, files: CanvasFiles, canvas: Node, text: str, now_ms: int
+) -> PatchNode:
+    """Store a canvas's new text; return the command that updates its node."""
     writer = linker.replica.identity.device.hex()[:_MARK_DIGITS]
-    found: dict[NodeKey, list[Executable]] = {}
-    for node, text in changed:
-        if text is not None:
-            stored = files.add([text.encode()], media_type_of(".canvas"))["file"]
-            file = as_successor(stored, node.metadata["file"], writer, now_ms)
-            found[node.key] = [PatchNode(node.key, metadata={"file": file})]
-    return found
+    stored = files.add([text.encode()], media_type_of(".canvas"))["file"]
+    file = as_successor(stored, canvas.metadata["file"], writer, now_ms)
+    return PatchNode(canvas.key, metadata={"file": file})
 
 
 def _text_of(node: Node, files: CanvasFiles) -> str | None:

@@ -107,14 +107,19 @@ def relink(
     return {key: each for key, each in found.items() if each}
 
 
-def relink_around(linker: Linker, arrived: Sequence[Node]) -> Iterator[Executable]:
+def relink_around(
+    linker: Linker, arrived: Sequence[Node], within: NodeScope
+) -> Iterator[Executable]:
     """Yield the commands that give links the targets that they had before the files
     `arrived`. No edges must have been derived since.
     """
     names, keys = linker.names, {node.key for node in arrived}
     writers = sorted(_possible_writers(linker, arrived) - keys)
     with names.without(arrived):
-        texts = [_Text(names, node) for node in filter(None, map(names.node, writers))]
+        texts = [
+            _Text(names, node, within=within if within.has(node) else EVERYTHING)
+            for node in filter(None, map(names.node, writers))
+        ]
     for each in texts:
         with suppress(LinkLostError):  # no link can name its former target now
             yield from each.relinked()
