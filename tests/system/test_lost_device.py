@@ -30,8 +30,14 @@ def overrule(daemon, other, words):
 
 
 def wait_in_circle(circle, daemon):
+    """The members' cards come after the roster. Without them it can dial nobody."""
+
+    def has_cards():
+        members = daemon.api.get(circle.route)["members"]
+        return sum(each["devices"] > 0 for each in members) == 2
+
     wait_until(lambda: daemon.api.request("GET", circle.route).status == 200)
-    wait_until(lambda: len(daemon.api.get(circle.route)["members"]) == 2)
+    wait_until(has_cards)
 
 
 def attention(daemon):
