@@ -82,7 +82,7 @@ class ChunkStore:
         raise damaged()
 
     def take_over(self, references: ChunkReferences) -> ChunkReferences:
-        """Move references to a new owner, out of the former one's reach."""
+        """Move chunk references to a new set, and mark the given set as released."""
         with self.lock:
             self.refer(taken := ChunkReferences(), references)
             self.release(references)

@@ -92,7 +92,7 @@ class CompleteFiles:
         return self._folder / derive(self._key, _NAME_LABEL, context=file)[:16].hex()
 
     def load(self, path: Path) -> SealedFile:
-        """Learn of a stored file, and return it closed. Raises `DamagedError`."""
+        """Index a stored file's chunks; return it closed. Raises `DamagedError`."""
         with closing(SealedFile.open(path, self._key)) as file:
             if file.is_split:
                 references = self._references.setdefault(file.hash, ChunkReferences())
@@ -116,7 +116,7 @@ class CompleteFiles:
         return {each for each in found if self.path(each).exists()}
 
     def is_shared(self, leading: bytes) -> bool:
-        """Whether a stored file has the chunk with this hash, too."""
+        """Whether a stored file also has a new file's chunk with the hash `leading`."""
         return leading in self.chunks or bool(self.beginning_like([leading]))
 
     def put(self, draft: FileDraft, file: FileHash, size: int) -> None:

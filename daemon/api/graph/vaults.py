@@ -144,8 +144,8 @@ async def update_personal_links(
     moves: list[MovedFile],
     new: Sequence[PartFile] = (),
 ) -> int:
-    """Rewrite personal notes' links to moved files, and those that `new` ones would
-    take; return the number of changed nodes.
+    """Rewrite the links in personal notes that would lead elsewhere after the `moves`
+    of shared files, or because of `new` shared files. Return how many notes changed.
     """
     from daemon.notes.link_tracking.vault_moves import follow_moves
 

@@ -46,7 +46,8 @@ async def follow_moves(
 ) -> int:
     """Update the links of the personal `space`; return in how many nodes.
 
-    The `new` files were created or restored, and must take no link.
+    The `new` files were created or restored. A link to another file of the same name
+    keeps that target.
     """
     ends = (end for each in moves for end in (each.before, each.after))
     sought = {name for each in (*ends, *new) for name in each.file.last_names()}

@@ -86,7 +86,7 @@ class Wikilinks(RunningPart):
         self._migration = NoteMigration(owner, clocks, self.linker)
         self._linker: Linker | None = None
         self.canvases: CanvasFiles | None = None
-        """Set when the attachments have started."""
+        """The store of the canvases' bytes; None until the attachments have started."""
         self._events: list[Event] = []
         """Changes that were not looked at yet, up to one more than `_MANY`."""
         self._has_events = asyncio.Event()

@@ -79,8 +79,8 @@ def relink_canvases_around(
     now_ms: int,
     within: NodeScope,
 ) -> Iterator[Executable]:
-    """Yield the commands that give the links in text cards the targets that they had
-    before the files `arrived`.
+    """Yield commands that update canvases, so that the links in their text cards keep
+    the targets that they had before the `arrived` files were created or restored.
     """
     names = linker.names
     paths = _paths_beside(names, [e for e in arrived if _has_namesake(names, e)])
@@ -100,7 +100,7 @@ def _has_namesake(names: GraphNames, node: Node) -> bool:
 
 
 def _paths_beside(names: GraphNames, nodes: Sequence[Node]) -> dict[str, NodeKey]:
-    """Return all files in the sources of `nodes`."""
+    """Map the path of each file in the notes folders of `nodes` to its key."""
     return {
         path: key
         for source in {origin.source for origin in filter(None, map(origin_of, nodes))}
