@@ -37,8 +37,10 @@ from crdt.graph.schema import (
     new_node_entry,
     next_version,
     node_changes,
+    version_stamp,
 )
 from crdt.graph.shard_content import EdgePlace
+from crdt.graph.spelled_names import is_property_entry
 from crdt.ids import NodeKey
 
 ERASED_LABEL: Final = "(erased)"
@@ -128,12 +130,19 @@ def without_first_values(key: NodeKey, held: Entries, client: int) -> Entries:
         return held
     bases = (fold_node(key, {s: v}) for s, v in held.items() if s.startswith("@"))
     overlays = {s: v for s, v in held.items() if not s.startswith("@")}
-    shown = {s: v for s, v in overlays.items() if not _is_hidden(s, node.metadata)}
+    shown = {s: v for s, v in overlays.items() if not _is_past(s, node.metadata)}
     if shown == overlays and all(_is_part_of(each, node) for each in bases if each):
         return held
     base = dict([new_node_entry(node, client)])
-    # A removal can be an overlay without a value, and give the node its version.
-    return shown | base if fold_node(key, shown | base) == node else overlays | base
+    # The dropped overlays may have given the node its time and version.
+    fewer = shown | base, shown | base | version_stamp(node)
+    return next((e for e in fewer if fold_node(key, e) == node), overlays | base)
+
+
+def _is_past(suffix: str, metadata: Metadata) -> bool:
+    """Whether an overlay tells only of a value that the node has lost."""
+    is_removal = is_property_entry(suffix) and not suffix.startswith(_METADATA)
+    return is_removal or _is_hidden(suffix, metadata)
 
 
 def _is_part_of(base: Node, node: Node) -> bool:

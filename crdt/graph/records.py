@@ -26,6 +26,8 @@ MINOR_TYPES: Final = ("placeholder", "file", "tag")
 """The types of nodes that come with notes, and in which nobody writes."""
 LINKED_TYPES: Final = ("placeholder", "tag")
 """The types of nodes that the program makes for the links in texts."""
+TAG_PREFIX: Final = "tag:"
+"""Begins the key of a tag's node."""
 SHARED_STATE_KEY: Final = NodeKey(".fractality/land")
 """The key of the shared state node."""
 UNLISTED: Final = {SHARED_STATE_KEY: "land.changed"}

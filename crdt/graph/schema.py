@@ -51,6 +51,7 @@ WITHHELD: Final = ".fractality/withheld"
 """Metadata name: the time since which a node is in the trash, whatever is edited."""
 _WEIGHT: Final = "w"
 _BODY: Final = "b"
+_VERSION: Final = "v"
 _HASH_BYTES: Final = 9
 _REMOVED_NAME_AT: Final = len(_REMOVAL) + _HASH_BYTES * 4 // 3 + 1
 """Where the name begins in the suffix of a removal: after the hash and a full stop."""
@@ -308,6 +309,18 @@ def is_edit_entry(suffix: str) -> bool:
     """Whether an entry of a node records an edit or a restore."""
     kind = suffix.partition(".")[0]
     return kind in {"label", "type", "network", "m", "r", _BODY, TOMBSTONE}
+
+
+def metadata_name(suffix: str) -> str | None:
+    """Return the metadata name that an overlay changes or removes, if it does."""
+    if suffix.startswith(_REMOVAL):
+        return suffix[_REMOVED_NAME_AT:]
+    return suffix.removeprefix(_METADATA) if suffix.startswith(_METADATA) else None
+
+
+def version_stamp(node: Node) -> Entries:
+    """Return an entry that only gives a node its time and version."""
+    return {_VERSION: _encode((node.updated_ms, node.version)).decode()}
 
 
 def stamp_of(value: str) -> tuple[int, int] | None:

@@ -11,8 +11,8 @@ import msgspec
 from msgspec.structs import replace
 
 from crdt.graph.erasure import ERASED_LABEL
-from crdt.graph.origin import as_erased, is_erased, trash_marks, without_blank_marks
-from crdt.graph.records import Metadata, Node
+from crdt.graph.origin import as_erased, is_erased, is_unused, shown_metadata, trash_marks, without_blank_marks
+from crdt.graph.records import TAG_PREFIX, Edge, Metadata, Node
 from crdt.graph.schema import (
     WITHHELD,
     Entries,
@@ -30,13 +30,15 @@ class WithheldFields(msgspec.Struct, frozen=True):
     metadata: Metadata
     is_edited: bool = False
     """Whether it has an edit that the withholding device did not know."""
+    tags: tuple[Edge, ...] = ()
+    """Its edges to tags, which left the shard with it."""
 
     @classmethod
-    def of(cls, node: Node, *, is_edited: bool = False) -> WithheldFields:
+    def of(cls, node: Node, tags: tuple[Edge, ...], *, is_edited: bool = False) -> WithheldFields:
         """Copy the fields of a node, but for those that the blank node keeps."""
         kept = trash_marks(node.metadata)
         metadata = {name: e for name, e in node.metadata.items() if name not in kept}
-        return cls(node.label, metadata, is_edited)
+        return cls(node.label, metadata, is_edited, tags)
 
     def shown(self, blank: Node) -> Node:
         """Return the node as it was, with the changes that `blank` has had since."""
@@ -62,6 +64,17 @@ def withheld_entries(node: Node, held: Entries, client: int, written: int) -> En
     }
     base = dict([new_node_entry(blank, client)])
     return kept | base | node_changes(blank, deleted, written)
+
+
+def is_bare_tag(node: Node) -> bool:
+    """Whether a node is a tag that has nothing but its name."""
+    is_tag = node.key.startswith(TAG_PREFIX)
+    return is_tag and not (node.has_body or shown_metadata(node.metadata))
+
+
+def is_former_tag(node: Node) -> bool:
+    """Whether a node is a bare tag that no note has. It leaves the shards wholly."""
+    return is_bare_tag(node) and is_unused(node)
 
 
 def has_unknown_edit(before: Node, entries: Entries) -> bool:

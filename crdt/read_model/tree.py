@@ -9,7 +9,7 @@ from typing import Final, Literal
 import apsw
 import msgspec
 
-from crdt.graph.records import DEFAULT_EDGE_TYPE, MINOR_TYPES
+from crdt.graph.records import TAG_PREFIX, DEFAULT_EDGE_TYPE, MINOR_TYPES
 from crdt.graph.scope import EVERYTHING, NodeScope
 from crdt.ids import KEY_END, NodeKey
 from crdt.index.edges_of_type import EdgesOfType
@@ -18,7 +18,6 @@ from crdt.read_model.mind_map import ordered_children
 from crdt.read_model.origins import newest_without_file, read_empty_folders, read_files
 
 type TreeKind = Literal["folder", "parent", "tag", "unfiled"]
-_TAG: Final = "tag:"
 _MAX_UNFILED: Final = 1000
 _NOTE: Final = ".md"
 _DIGITS: Final = re.compile(r"([0-9]{1,18})")
@@ -155,7 +154,7 @@ def _tagged(
         rows = connection.execute(
             f"SELECT id FROM node WHERE key > ? AND key < ? AND state = {VISIBLE}"
             " AND instr(key, '/') = 0",
-            (_TAG, _TAG + KEY_END),
+            (TAG_PREFIX, TAG_PREFIX + KEY_END),
         )
         numbers = [number for (number,) in rows]
     return _nodes(connection, numbers, edges)

@@ -61,7 +61,8 @@ from crdt.store.database import Connection
 from crdt.store.devices import OWN_DEVICE, device_ids
 from crdt.store.editors import editors_of
 from crdt.store.settings import ALL_CARRIED, read_carried, write_carried
-from crdt.store.shards import EntryKey, Shards
+from crdt.store.entry_masks import EntryKey
+from crdt.store.shards import Shards
 from crdt.vectors import MARK_BYTES
 from crdt.yjs.derived_clients import is_derived
 from crdt.yjs.document import BodyDocument

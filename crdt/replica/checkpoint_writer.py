@@ -50,6 +50,8 @@ from crdt.roster.roster import Roster
 from crdt.store.bodies import stored_updates
 from crdt.store.database import Connection
 from crdt.store.devices import OWN_DEVICE, device_ids
+from crdt.graph.records import TAG_PREFIX
+from crdt.index.graph_index import GHOST
 from crdt.store.editors import editors_by_device
 from crdt.store.journal import Totals, read_totals
 from crdt.store.shards import Shards, without_deleted
@@ -186,6 +188,7 @@ def _changes(
     rows = connection.execute(
         "SELECT author, energy.device, half_life, node.key, landmark FROM energy"
         " JOIN node ON node.id = energy.node"
+        f" WHERE NOT (node.state = {GHOST} AND node.key GLOB '{TAG_PREFIX}*')"
         " ORDER BY author, energy.device, half_life, energy.node"
     )
     for (author, device, half_life), found in groupby(rows, key=lambda row: row[:3]):

@@ -43,7 +43,9 @@ from crdt.store.early_changes import EarlyEdges
 from crdt.store.journal import Totals, read_totals, write_totals
 from crdt.store.preemption import preemptible
 from crdt.store.settings import read_folders
-from crdt.store.shards import Entry, EntryKey, Shards
+from crdt.yjs.masks import new_mask
+from crdt.store.entry_masks import Entry, EntryKey
+from crdt.store.shards import Shards
 from crdt.store.sqlite_errors import store_errors
 from crdt.store.store_files import commit_number
 from crdt.store.text_versions import TextVersions
@@ -52,6 +54,7 @@ _KEY_CHARACTERS: Final = 600
 """Upper bound for an entry's key: a node key, and a field or metadata name."""
 _FREEZE_AT_ONCE: Final = 256
 _CACHED_NODES: Final = 512
+_MASK_BYTES: Final = 8
 """Enough for one group of changed notes with the targets of their links."""
 _ROWS_FOR_A_STEP: Final = 250
 """New rows per extra step of sorting the in-memory index, so that it keeps up."""
@@ -78,6 +81,7 @@ class GraphWriter:
         *,
         randomness: Callable[[int], bytes],
         monotonic_ms: Callable[[], int],
+        is_shared: bool = False,
     ) -> None:
         """Load the index and replay the journal of an open database."""
         self._database = database
@@ -93,7 +97,7 @@ class GraphWriter:
             self.commits = commit_number(self.connection)
             """How many commits the store has had."""
             self.index = load_index(self.connection)
-            self.shards = Shards(self.connection, identity.client_id)
+            self.shards = Shards(self.connection, identity.client_id, self._new_mask if is_shared else None)
             self.node_changes = NodeChanges(self.connection)
             self._unsealed = journal.replay(self.connection, self.totals, self.shards)
         self._nodes: dict[str, Node | None] = {}
@@ -361,6 +365,9 @@ class GraphWriter:
             mixtures=self._mixtures,
             origin=(OWN_DEVICE, 0) if is_noted else None,
         )
+
+    def _new_mask(self) -> str:
+        return new_mask(self._identity.client_id, self._randomness(_MASK_BYTES))
 
     def _write(self, batch: WriteBatch, totals: Totals) -> list[Change]:
         """Write what a batch staged; return its changes."""

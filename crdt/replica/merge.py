@@ -9,7 +9,7 @@ update still does not apply to its document, the whole write batch is rolled bac
 """
 
 from collections import Counter
-from collections.abc import Callable, Container, Iterable, Mapping
+from collections.abc import Callable, Collection, Container, Iterable, Mapping
 from enum import StrEnum, auto
 from functools import cache
 
@@ -65,6 +65,7 @@ from crdt.replica.staging.arrived_erasures import note_erasure, note_lost_node
 from crdt.replica.staging.staged_withholding import drop_copy, with_copy
 from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.devices import OWN_DEVICE
+from crdt.store.entry_masks import EntryKey
 from crdt.store.property_changes import note_properties, note_replaced
 from crdt.store.shards import Shards
 from crdt.yjs.creations import Creations
@@ -211,7 +212,8 @@ def merge_update(
     shards.receive(number, update)
     after = document.entries()
     place = number, batch.keys.shard_secret
-    changed = _written(before, after, change, knows_newest=knows_newest)
+    created = document.own_keys(change.touched)
+    changed = _written(before, after, created, knows_newest=knows_newest)
     stage_content(batch, shard_content(after, *place), shard_content(changed, *place))
 
 
@@ -228,12 +230,11 @@ class _Written(StrEnum):
 def _written(
     before: AllEntries,
     after: AllEntries,
-    change: ParsedShardChange,
+    created: Collection[EntryKey],
     *,
     knows_newest: bool,
 ) -> dict[str, dict[str, str]]:
     """Return the entries that an update wrote, each with its `_Written` state."""
-    created = set(change.touched)
     found: dict[str, dict[str, str]] = {name: {} for name in before}
     for name, keys in difference(before, after).items():
         for key in keys:

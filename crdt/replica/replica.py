@@ -95,6 +95,7 @@ class Replica:
             self._membership.keys,
             randomness=randomness,
             monotonic_ms=monotonic_ms,
+            is_shared=is_shared,
         )
         with store_errors():
             self._inbox = Inbox(

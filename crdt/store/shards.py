@@ -28,6 +28,7 @@ import msgspec
 from crdt.errors import DamagedError, MalformedError
 from crdt.graph.shard_content import AllEntries
 from crdt.ids import ShardNumber
+from crdt.store.entry_masks import Entry, EntryKey, NewMask, stored_changes
 from crdt.store.shard_blocks import FrozenUpdates, ShardBlocks, SmallShard
 from crdt.yjs.creations import Creations, read_creations
 from crdt.yjs.document import ShardDocument
@@ -38,11 +39,6 @@ from crdt.yjs.update import (
     parse,
 )
 from fractality_client.messages import Message
-
-type Entry = tuple[str, str, str]
-"""(map name, map key, value)."""
-type EntryKey = tuple[str, str]
-"""(map name, map key)."""
 
 LOADED_BYTES: Final = 6 * 1024 * 1024
 """Limit on the updates of all loaded shards; in memory they take 3.5 times as much."""
@@ -135,8 +131,9 @@ class _Summaries(dict[int, _Shard]):
 class Shards:
     """All shards of one graph. Only the writer thread may use it."""
 
-    def __init__(self, connection: apsw.Connection, client_id: int) -> None:
-        """Read the summary of each shard; load none."""
+    def __init__(self, connection: apsw.Connection, client_id: int, new_mask: NewMask | None = None) -> None:
+        """Read the summary of each shard; load none. A shared space has `new_mask`."""
+        self._new_mask = new_mask
         self._connection = connection
         self._client_id = client_id
         self._loaded: OrderedDict[int, tuple[ShardDocument, int]] = OrderedDict()
@@ -168,6 +165,8 @@ class Shards:
     def create(self, number: ShardNumber, entries: Sequence[Entry]) -> bytes:
         """Add entries whose keys are new to the shard; return the update."""
         self._touch(number)
+        if self._new_mask is not None:
+            entries, _ = stored_changes({}, entries, (), self._new_mask)
         shard, count = self._shards[number], len(entries)
         update = encode_creations(self._client_id, shard.own_clock, entries)
         creation = _Creation.of(update, self._client_id, shard.own_clock, count)
@@ -184,6 +183,9 @@ class Shards:
         """Set new or existing entries, and delete others; return the update."""
         document = self.thaw(number)
         self._touch(number)
+        if self._new_mask is not None or deleted:
+            stored = document.stored()
+            entries, deleted = stored_changes(stored, entries, deleted, self._new_mask)
         update = document.write(entries, deleted)
         self._keep(number, update)
         clocks = document.clocks()

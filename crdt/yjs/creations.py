@@ -4,7 +4,8 @@ Specification: docs/protocol/yjs-update.md. Most updates of a graph are of this 
 `encode_creations` writes them without loading a Yjs document, and this file reads them
 without one.
 
-Rule: any other update gives None, and the strict parser in `update` must read it.
+Rule: any other update gives None, and the strict parser in `update` must read it. So
+does one with a masked entry: only the document can tell whether its mask is new.
 """
 
 from collections.abc import Mapping
@@ -13,6 +14,7 @@ from typing import Final
 import msgspec
 
 from crdt.errors import MalformedError
+from crdt.yjs.masks import is_mask
 from crdt.yjs.profile import ANY, ONE_STRING, SHARD
 from crdt.yjs.structs import HAS_KEY
 from crdt.yjs.update import MAX_STRUCTS
@@ -65,7 +67,7 @@ def _read(update: bytes) -> Creations | None:
         if root is None:
             return None
         key, at = read_text(update, at + _HEAD_BYTES)
-        if update[at : at + len(ONE_STRING)] != ONE_STRING:
+        if update[at : at + len(ONE_STRING)] != ONE_STRING or is_mask(key):
             return None
         entries[root][key], at = read_text(update, at + len(ONE_STRING))
     is_whole = at == len(update) - 1

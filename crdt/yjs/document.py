@@ -28,6 +28,7 @@ from crdt.yjs.derived_clients import (
 )
 from crdt.yjs.draft_ids import DraftIds
 from crdt.yjs.library_state import added_deletes, read_state
+from crdt.yjs.masks import is_mask, own_key, unmasked
 from crdt.yjs.order import AuthorText, check_whole
 from crdt.yjs.profile import BODY, BODY_TEXT, EDGES, NODES, SHARD
 from crdt.yjs.rewrite import Deletes, encode_deletes, merged_deletes, new_deletes
@@ -107,7 +108,23 @@ class ShardDocument(_SavedDocument["pycrdt.Map[str]"]):
         return edit.update()
 
     def entries(self) -> dict[str, dict[str, str]]:
-        """Return all entries by map and key, without values that are not strings."""
+        """Return all entries by map and own key; see `crdt.yjs.masks`."""
+        return {name: unmasked(each) for name, each in self.stored().items()}
+
+    def has_shadowed(self) -> bool:
+        """Whether a masked entry has lost to another one, and is still stored."""
+        return any(len(unmasked(each)) < len(each) for each in self.stored().values())
+
+    def own_keys(self, stored: Iterable[tuple[str, str]]) -> set[tuple[str, str]]:
+        """Return (map, own key) of stored entries, but for deleted masked ones."""
+        return {
+            (name, own_key(key, self._maps[name][key]) if is_mask(key) else key)
+            for name, key in stored
+            if not is_mask(key) or key in self._maps[name]
+        }
+
+    def stored(self) -> dict[str, dict[str, str]]:
+        """Return the Yjs maps, without values that are not strings."""
         # One JSON text for the whole map: item by item, pycrdt takes ten times as long.
         return {
             name: {

@@ -10,6 +10,7 @@ from tests.support.daemons.households import household, run, wait_node, wait_rol
 from tests.support.daemons.spaces import in_space, join_space, new_space, wait_equal
 from tests.support.relay.running import relays
 from tests.support.replicas.remains import (
+    all_in_home,
     folder_of_space,
     in_home,
     in_records,
@@ -215,3 +216,44 @@ def test_no_former_name_and_no_replaced_attachment_arrives():
         assert (house.folder / "copy/old/zzzlawyer.md").exists()
         put_text(at_ada, "zzzdivorce", "by a program\n")
         wait_until(lambda: (folder / "Plans.md").read_text() == "by a program\n")
+
+
+def tags(api):
+    return {each["label"] for each in api.get("/v1/nodes", type="tag")["items"]}
+
+
+def test_no_former_tag_and_no_former_property_arrives():
+    """Each can be used again, and a note from the trash returns with its tags."""
+    with household() as house:
+        ada, bob = house.first("ada"), house.first("bob")
+        space = new_space(ada)
+        at_ada, folder = in_space(ada, space), house.folder / "family"
+        folder.mkdir()
+        first = "---\nzzzdebt: 1\ntags: [zzzcourt]\n---\n#zzzlayoffs/zzzmay #garden\n"
+        (folder / "Home.md").write_text(first)
+        (folder / "Old.md").write_text("---\nzzzheir: Cy\n---\n#zzzwill #garden\n")
+        run(ada, "folder", "add", folder, "--space", space)
+        wait_until(lambda: len(tags(at_ada)) == 5)
+        old = at_ada.get(node_path("Old"))["key"]
+        at_ada.request("POST", node_path("tag:zzzwill", "/pulse"), {"energy": 3})
+        (folder / "Home.md").write_text("---\nzzzloan: 2\n---\n#garden\n")
+        wait_until(lambda: "zzzloan" in at_ada.get(node_path("Home"))["metadata"])
+        (folder / "Home.md").write_text("#garden\n")
+        (folder / "Old.md").unlink()
+        wait_until(lambda: tags(at_ada) == {"#garden"})
+        wait_until(lambda: at_ada.get(node_path("Home"))["metadata"] == {})
+
+        at_bob = join_space(ada, space, bob, "Bob")
+
+        wait_equal(at_ada, at_bob)
+        former = "debt", "court", "layoffs", "may", "heir", "will", "loan"
+        store = b"".join(all_in_home(bob.home, space))
+        assert [each for each in former if f"zzz{each}".encode() in store] == []
+        assert tags(at_bob) == {"#garden"}
+        put_text(at_bob, "Home", "#zzzlayoffs/zzzmay\n")
+        assert at_ada.request("POST", node_path(old, "/restore")).status == 200
+        again = {"#garden", "#zzzlayoffs", "#zzzlayoffs/zzzmay", "#zzzwill"}
+        wait_until(lambda: tags(at_ada) == tags(at_bob) == again)
+        wait_equal(at_ada, at_bob)
+        tagged = at_bob.get("/v1/edges", **{"from": old})["items"]
+        assert {each["to"] for each in tagged} == {"tag:garden", "tag:zzzwill"}

@@ -40,7 +40,7 @@ from crdt.replica.staging.new_content import (
     stage_unknown_nodes,
 )
 from crdt.replica.staging.write_batch import PIECE_CHARACTERS, WriteBatch
-from crdt.store.shards import Entry
+from crdt.store.entry_masks import Entry
 from crdt.yjs.profile import EDGES, NODES
 
 LEAST_RUN: Final = 16

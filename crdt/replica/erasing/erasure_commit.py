@@ -1,7 +1,7 @@
 """Stages an erasure: one ordinary commit that deletes entries and letters."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Container, Iterable, Iterator
 
 from crdt.envelopes.payload import ShardChange
 from crdt.graph.derived import is_derived
@@ -13,15 +13,15 @@ from crdt.graph.erasure import (
     present_entries,
     without_first_values,
 )
-from crdt.graph.records import Node
-from crdt.graph.schema import SEPARATOR, edge_prefix, node_prefix
+from crdt.graph.records import TAG_PREFIX, Node
+from crdt.graph.schema import SEPARATOR, edge_prefix, fold_edge, node_prefix
 from crdt.graph.shard_content import AllEntries, ShardContent, shard_content
-from crdt.graph.withholding import withheld_entries
+from crdt.graph.withholding import is_former_tag, withheld_entries
 from crdt.ids import NodeKey, ShardNumber, shard_of
 from crdt.replica.merge import stage_difference
 from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.erasures import ErasureKind
-from crdt.store.shards import EntryKey
+from crdt.store.entry_masks import EntryKey
 from crdt.yjs.profile import EDGES, NODES
 
 
@@ -54,10 +54,15 @@ def stage_erasure(batch: WriteBatch, nodes: Iterable[Node], kind: ErasureKind) -
 
 
 def stage_new_bases(batch: WriteBatch, shard: ShardNumber) -> None:
-    """Rewrite a shard's nodes without their superseded labels and properties."""
+    """Rewrite a shard's nodes without their former labels, properties and tags."""
     before = batch.held_entries(shard)
     content = shard_content(before, shard, batch.keys.shard_secret)
     held = _flat(content)
+    nodes = (batch.node(batch.index.keys.number(key)) for key in content.nodes)
+    former = {node.key for node in nodes if node and is_former_tag(node)}
+    _drop_tags(content, former)
+    for key in former:
+        del content.nodes[key]
     for key, entries in content.nodes.items():
         new = content.nodes[key] = without_first_values(key, entries, batch.client_id)
         # As in an erasure: another device may delete the old base at the same time.
@@ -81,9 +86,19 @@ def stage_withholding(batch: WriteBatch, nodes: Iterable[Node]) -> None:
             content.nodes[node.key] = withheld_entries(
                 node, entries, batch.client_id, written
             )
+        _drop_tags(content, {node.key for node in some})
         _write(batch, shard, before, held, _flat(content))
         for node in some:
             batch.empty_withheld_body(batch.index.keys.number(node.key), node.key)
+
+
+def _drop_tags(content: ShardContent, sources: Container[NodeKey]) -> None:
+    """Remove the edges to tags that are deleted, or begin at one of `sources`."""
+    for place, entries in [*content.edges.items()]:
+        edge = fold_edge(*place, entries)
+        is_tag = edge is not None and edge.target.startswith(TAG_PREFIX)
+        if edge and is_tag and (edge.is_deleted or edge.source in sources):
+            del content.edges[place]
 
 
 def _incoming(batch: WriteBatch, node: Node) -> Iterator[tuple[NodeKey, str]]:
@@ -140,6 +155,6 @@ def _write(
     """Change a shard's entries from `held` to `wanted`, and stage the affected rows."""
     new = [(*key, value) for key, value in wanted.items() if held.get(key) != value]
     gone = sorted(held.keys() - wanted.keys())
-    if new or gone:
+    if new or gone or batch.shards.thaw(shard).has_shadowed():
         batch.created.append(ShardChange(shard, batch.shards.write(shard, new, gone)))
         stage_difference(batch, shard, before)

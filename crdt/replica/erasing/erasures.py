@@ -17,8 +17,9 @@ from msgspec.structs import replace
 from crdt.envelope_log.chains import ChainStore
 from crdt.errors import ConflictError, NotFoundError
 from crdt.graph.origin import has_outlived_erasure
-from crdt.graph.records import UNLISTED, Node
+from crdt.graph.records import TAG_PREFIX, UNLISTED, Node
 from crdt.ids import DeviceId, NodeKey, ShardNumber, shard_of
+from crdt.index.adjacency import PRESENT
 from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.read_model.past.past_blocks import newest_change
 from crdt.read_model.past.trash import (
@@ -65,6 +66,10 @@ AT_ONCE: Final = 50
 """Number of nodes that one transaction erases or scrubs."""
 _EXPIRED_EVERY_MS: Final = 7 * 24 * 3600 * 1000
 """The whole store is scrubbed at most this often for what expired in the trash."""
+_EDITED: Final = (
+    "SELECT key FROM node WHERE version > 1 OR id IN (SELECT source FROM edge JOIN node"
+    f" ON node.id = target WHERE edge.state != {PRESENT} AND key GLOB '{TAG_PREFIX}*')"
+)
 
 
 class ScrubState(Enum):
@@ -118,16 +123,17 @@ class Erasures:
         self._erase(nodes, kind, now_ms)
 
     def edited_shards(self) -> list[ShardNumber]:
-        """Return the shards with a node that has changed since it was made."""
+        """Return the shards with a node that has changed or lost a tag since it was
+        made.
+        """
         secret = self._writer.keys.shard_secret
-        query = "SELECT key FROM node WHERE version > 1"
         with store_errors():
-            keys = [NodeKey(str(key)) for (key,) in self._connection.execute(query)]
+            keys = [NodeKey(str(key)) for (key,) in self._connection.execute(_EDITED)]
         return sorted({shard_of(secret, key) for key in keys})
 
     def drop_first_values(self, shards: Iterable[ShardNumber], now_ms: int) -> None:
-        """Drop superseded labels and properties from shards, so that new members do not
-        get them. Does nothing while read-only or installing a checkpoint.
+        """Drop former labels, properties and tags from shards, so that new members do
+        not get them. Does nothing while read-only or installing a checkpoint.
         """
         if self._writer.refusal is None and not self._is_installing():
             with store_errors(), self._writer.batch(OWN_DEVICE, now_ms) as batch:

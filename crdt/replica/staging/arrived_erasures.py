@@ -11,6 +11,7 @@ from crdt.graph.events import Event
 from crdt.graph.origin import has_outlived_erasure, is_erased
 from crdt.graph.records import UNLISTED, Node
 from crdt.graph.schema import TOMBSTONE, Entries
+from crdt.graph.withholding import is_bare_tag
 from crdt.read_model.past.node_past import DAY_MS, write_deleted
 from crdt.read_model.past.past_blocks import newest_change
 from crdt.read_model.past.trash import expiry_ms
@@ -84,7 +85,11 @@ def note_erasure(
 def note_lost_node(batch: WriteBatch, number: int, before: Node) -> None:
     """Queue a node for the trash whose shard entries another device deleted. Call it
     before the node's row is cleared.
+
+    A bare tag stays away: it is made again when a note has it.
     """
+    if is_bare_tag(before):
+        return
     lost = LostNode(batch.past.device, _begin_step(batch), before.created_ms)
     write_lost(batch.connection, number, lost)
     if before.deleted_ms is None and before.key not in UNLISTED:

@@ -8,7 +8,7 @@ from collections.abc import Collection
 
 from crdt.graph.erasure import MARKER, NO_SCRUB, marked_kind
 from crdt.graph.origin import is_erased
-from crdt.graph.records import Node
+from crdt.graph.records import TAG_PREFIX, Edge, Node
 from crdt.graph.schema import Entries
 from crdt.graph.withholding import WithheldFields, has_unknown_edit
 from crdt.replica.staging.write_batch import WriteBatch
@@ -42,13 +42,19 @@ def with_copy(
         kinds = {marked_kind(entries, e) for e in created if e.startswith(MARKER)}
         if before is None or is_erased(before) or kinds - {NO_SCRUB}:
             return blank
-        fields = WithheldFields.of(before, is_edited=has_unknown_edit(before, entries))
+        is_edited = has_unknown_edit(before, entries)
+        fields = WithheldFields.of(before, _tags(batch, number), is_edited=is_edited)
         write_withheld_fields(store, number, fields)
         write_withheld_text(store, number, batch.text(number))
         forget_versions(store, number)
         if fields.is_edited:
             note_unmerged(store, number)  # for `revive_edited`
     return fields.shown(blank)
+
+
+def _tags(batch: WriteBatch, number: int) -> tuple[Edge, ...]:
+    edges = filter(None, map(batch.edge, batch.index.edges.outgoing(number)))
+    return (*(e for e in edges if e.target.startswith(TAG_PREFIX) and not e.is_deleted),)
 
 
 def drop_copy(batch: WriteBatch, number: int) -> bool:

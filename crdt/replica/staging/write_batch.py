@@ -71,7 +71,8 @@ from crdt.store.early_changes import (
 )
 from crdt.store.editors import claim_editors
 from crdt.store.journal import TotalsChange
-from crdt.store.shards import EntryKey, Shards
+from crdt.store.entry_masks import EntryKey
+from crdt.store.shards import Shards
 from crdt.store.sources.given_items import HANDED_OVER, forget_given
 from crdt.store.text_versions import TextVersions, forget_versions
 from crdt.store.unchecked_trees import note_unchecked
@@ -332,17 +333,30 @@ class WriteBatch:
         """Return the node from which the entries of a local change are computed.
 
         If the change restores a withheld node, that is the blank one. Its text is then
-        written by `refill`, unless the batch gives it another.
+        written by `refill`, unless the batch gives it another. Its tags return at once.
         """
         store = self.connection
-        if before.deleted_ms is None or read_withheld_fields(store, number) is None:
+        copy = before.deleted_ms is not None and read_withheld_fields(store, number)
+        if not copy:
             return before
         if after.deleted_ms is not None:
-            write_withheld_fields(store, number, WithheldFields.of(after))
+            write_withheld_fields(store, number, WithheldFields.of(after, copy.tags))
             return before
         write_withheld_fields(store, number, None)
         self.refills[number] = after.key
+        for edge in copy.tags:
+            self._restore_edge(edge, (number, self.ensure_number(edge.target)))
         return fold_node(after.key, self.node_entries(after.key)) or before
+
+    def _restore_edge(self, edge: Edge, ends: tuple[int, int]) -> None:
+        number = self.index.find_edge(ends[0], edge.type, ends[1])
+        before = self.edge(number)
+        if before is None:
+            self.create_edge(edge, ends)
+        elif before.is_deleted:
+            version = next_version(before.version)
+            after = msgspec.structs.replace(before, is_deleted=False, version=version)
+            self.change_edge(number, before, after)
 
     def refill(self) -> None:
         """Write the texts of the withheld nodes that were restored."""
@@ -495,12 +509,17 @@ class WriteBatch:
 
     def change_edge(self, number: int, before: Edge, after: Edge) -> None:
         """Stage a local change of an edge: both its entries and its row."""
+        changes = edge_changes(before, after, self.now_ms)
         if before.is_deleted:
             # Write the base entry again, because another device may have deleted it.
             prefix = edge_prefix(after.source, after.id)
-            shard = self._shard(after.source)
-            self.entries[shard][EDGES, prefix] = new_edge_value(after)
-        changes = edge_changes(before, after, self.now_ms)
+            shard, base = self._shard(after.source), {"": new_edge_value(after)}
+            held = self._present_entries(shard, EDGES, prefix)
+            if held and "" not in held:  # the row lacks the overlays that came since
+                overlays = self.edge_entries(after)
+                after, changes = override_early_edge(after, overlays, base, self.now_ms)
+                del changes[""]
+            self.entries[shard][EDGES, prefix] = base[""]
         self._write_edge_entries(after, changes)
         self.set_edge(number, before, after)
 

@@ -18,7 +18,7 @@ from typing import Final
 from crdt.graph.energy import SETTINGS_TYPE
 from crdt.graph.opaque_keys import is_opaque, spelled_key
 from crdt.graph.origin import Origin
-from crdt.graph.records import Node
+from crdt.graph.records import TAG_PREFIX, Node
 from crdt.ids import NodeKey
 from daemon.formats.labels import clipped
 from daemon.formats.markdown.attachments import FILE_TYPE, is_attachment
@@ -38,7 +38,6 @@ MAX_PART_BYTES: Final = 100
 """Limit of one file name; some systems allow only 143 bytes, with the suffix."""
 _MAX_ENDING_BYTES: Final = 20
 _NAMES_ONLY: Final = (PLACEHOLDER_TYPE, TAG_TYPE, SETTINGS_TYPE)
-_TAG_KEY: Final = "tag:"
 _FORBIDDEN: Final = re.compile(r'[<>:"\\|?*\x00-\x1f\x7f]')
 """The characters that Windows forbids in file names."""
 _UNLINKABLE: Final = re.compile(rf"[#^\[\]]|{_FORBIDDEN.pattern}")
@@ -167,7 +166,7 @@ def describes_file(node: Node) -> bool:
 
 def tag_of(key: NodeKey) -> str | None:
     """Return the name of the tag that a node stands for, None if it is another node."""
-    tag = key.removeprefix(_TAG_KEY)
+    tag = key.removeprefix(TAG_PREFIX)
     return tag if tag != key and [*normal_tags([tag])] == [tag] else None
 
 

@@ -1,23 +1,25 @@
 """Removes and restores tag nodes and the placeholders of unresolved links."""
 
 import posixpath
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
+from itertools import pairwise
 from functools import partial
 
-from crdt.graph.commands import Executable, RestoreNode, SetAside
+from crdt.graph.commands import AddNode, Executable, PutEdge, RestoreNode, SetAside
 from crdt.graph.derived import is_derived
 from crdt.graph.opaque_keys import spelled_key
 from crdt.graph.origin import is_unused
 from crdt.graph.records import DEFAULT_NETWORK, Node
 from crdt.ids import NodeKey
 from crdt.index.adjacency import PRESENT
-from crdt.index.graph_index import TRASHED, VISIBLE
+from crdt.index.graph_index import GHOST, TRASHED, VISIBLE
 from crdt.read_model.graph_view import visible_node
 from crdt.read_model.rows import read_edges, read_node
 from crdt.replica.replica import Replica
 from daemon.formats.labels import label_of
 from daemon.formats.markdown.note_paths import tag_of
-from daemon.formats.markdown.notes import PLACEHOLDER_TYPE, TAG_TYPE
+from daemon.formats.markdown.notes import PLACEHOLDER_TYPE, TAG_TYPE, TAGGED
+from daemon.formats.markdown.edges import tag_path
 
 
 def unneeded(replica: Replica, keys: Iterable[str]) -> list[Executable]:
@@ -74,7 +76,7 @@ def needed_again(replica: Replica, keys: Iterable[str]) -> list[Executable]:
         if index.states[number] == VISIBLE:
             outgoing = _present(replica, edges.outgoing(number))
             found |= dict.fromkeys(edges.targets[at] for at in outgoing)
-        elif index.states[number] == TRASHED:
+        elif number:
             incoming = _present(replica, edges.incoming(number))
             if any(index.states[edges.sources[at]] == VISIBLE for at in incoming):
                 found[number] = None
@@ -83,7 +85,18 @@ def needed_again(replica: Replica, keys: Iterable[str]) -> list[Executable]:
         for number in found
         if index.states[number] == TRASHED
     )
-    return [RestoreNode(node.key) for node in nodes if node and is_unused(node)]
+    restores = [RestoreNode(node.key) for node in nodes if node and is_unused(node)]
+    ghosts = (index.keys.key(e) for e in found if index.states[e] == GHOST)
+    # During a checkpoint, a ghost may be a node that has yet to arrive.
+    tags = filter(None, map(tag_of, ghosts if replica.installation is None else ()))
+    return [*restores, *(each for tag in tags for each in _made_again(tag))]
+
+
+def _made_again(tag: str) -> Iterator[Executable]:
+    """Yield commands that make a tag which an invitation has taken out of the graph."""
+    nodes = [*tag_path(tag)]
+    yield from (AddNode(each.key, each.label, each.type) for each in nodes)
+    yield from (PutEdge(one.key, above.key, TAGGED) for one, above in pairwise(nodes))
 
 
 def only_stands(node: Node) -> bool:
