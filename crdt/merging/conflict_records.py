@@ -248,7 +248,7 @@ def with_alternative(merged: MergedText, other: MergedText) -> MergedText:
     for each in dict.fromkeys(found):
         lines = {line for side in each.sides for line in side.splitlines()}
         is_due = len(found) > MAX_RECORDS or not lines <= shown
-        if is_due or not any(_meet(each, e) for e in conflicts):
+        if is_due or not any(overlap(each, e) for e in conflicts):
             conflicts.append(each)
             shown |= lines
     return merged._replace(conflicts=tuple(sorted(conflicts)))
@@ -338,7 +338,7 @@ def _with_whole_moves(
             first = at + 1
 
 
-def _meet(one: TextConflict, two: TextConflict) -> bool:
+def overlap(one: TextConflict, two: TextConflict) -> bool:
     return max(one.start, two.start) < min(one.end, two.end)
 
 

@@ -2,7 +2,8 @@
 
 A person who edits the passage of a conflict settles it. A change that was made without
 seeing the conflict must not, so it is applied to each side as well. Neither must a
-change that programs make on their own, such as updating a link.
+change that programs make on their own, such as updating a link, nor one that leaves two
+lines which differ only in their values.
 """
 
 import re
@@ -18,6 +19,7 @@ from crdt.yjs.text_difference import lines_of
 _TRACKED_SINGLY: Final = 16
 """Tracking a conflict costs two merges, so more than this many are combined."""
 _TITLES: Final = "# ", "title:"
+_VALUE: Final = re.compile(r"\d++(?:[-.,:/]\d++)*+")
 _BLOCK_ID: Final = re.compile(r"(?<!\S)\^[\w-]++\s*+$")
 
 
@@ -75,6 +77,24 @@ def unsettled(
         if one != two:
             start, passage = sum(map(len, new[:top])), "".join(new[top:bottom])
             yield TextConflict(start, passage, (one, two), conflict.authors)
+
+
+def still_rivalled(
+    conflicts: Sequence[TextConflict], before: str, after: str
+) -> Iterator[TextConflict]:
+    """Yield the conflicts in which `after` still has a line with each side's value."""
+    rivalled = [*filter(_shows_two_values, conflicts)]
+    return filter(_shows_two_values, rewritten(rivalled, before, after))
+
+
+def _shows_two_values(conflict: TextConflict) -> bool:
+    shown = {*conflict.passage.splitlines()}
+    one, two = ({*each.splitlines()} & shown for each in conflict.sides)
+    first, second = (
+        {_VALUE.sub("0", _wording(line)) for line in own if _VALUE.search(line)}
+        for own in (one - two, two - one)
+    )
+    return not first.isdisjoint(second)
 
 
 def _wording(line: str) -> str:

@@ -16,10 +16,11 @@ from crdt.merging.conflict_records import (
     NotePart,
     by_name,
     open_conflicts,
+    overlap,
     records_in,
     with_side,
 )
-from crdt.merging.conflict_tracking import rewritten, unsettled
+from crdt.merging.conflict_tracking import rewritten, still_rivalled, unsettled
 from crdt.merging.results import MergedText, SideAuthor, TextConflict
 from crdt.merging.stored_fronts import front_of, with_front
 from crdt.replica.commands.other_versions import write_other_version
@@ -111,7 +112,7 @@ def keep_conflicts(batch: WriteBatch, number: int, former: Node, text: str) -> N
 def keep_unsettled(
     batch: WriteBatch, number: int, former: Node, part: NotePart, texts: tuple[str, str]
 ) -> None:
-    """Keep conflicts open if an edit changed only links or the like in their text.
+    """Keep conflicts open if an edit changed only links, or left rival values.
 
     `former` has their records. `texts` are the part before the edit and after it.
     """
@@ -125,8 +126,10 @@ def keep_unsettled(
         # edit settles that conflict, unless it brings that side back.
         won = [e for e in conflicts if kind == "stale_save" and e.passage == e.sides[1]]
         others = [each for each in conflicts if each not in won]
-        kept = *unsettled(others, *texts), *rewritten(won, *texts)
-        merged = MergedText(texts[1], conflicts=kept)
+        same = [*unsettled(others, *texts)]
+        rivalled = still_rivalled(others, *texts) if len(same) < len(others) else ()
+        new = (e for e in rivalled if not any(overlap(e, each) for each in same))
+        merged = MergedText(texts[1], conflicts=(*same, *new, *rewritten(won, *texts)))
         record_conflicts(batch, number, merged, kind, part=part, late=late)
 
 

@@ -1,5 +1,7 @@
 """A change that programs make on their own does not settle a conflict."""
 
+import re
+
 import msgspec
 import pytest
 
@@ -110,3 +112,29 @@ def test_a_conflict_in_front_matter_outlasts_a_rename(is_saved):
         assert found.kind == "stale_save"
         assert "3 ml, says [[Surgery]]" in found.sides[0]
         assert "4 ml" in found.sides[1]
+
+
+@pytest.mark.parametrize(
+    ("edit", "sides"),
+    [
+        (("3 ml", "5 ml"), [("5", "4")]),
+        (("Give 4", "Shake it.\nGive 4"), [("3", "4")]),
+        (("3 ml", "4 ml"), []),
+        (("Give 3", "At night, give 3"), []),
+    ],
+)
+def test_a_conflict_stays_while_two_values_do(edit, sides):
+    """Lines that say the same, or different things, are what the person wants."""
+    with with_folders(2) as devices:
+        text = in_conflict(devices, *map(DOSE, (2, 3, 4)))
+
+        devices[0].write("n.md", text.replace(*edit))
+        devices[0].settle()
+        exchange(*devices)
+
+        for device in devices:
+            found = [
+                tuple("".join(re.findall(r"\d", side)) for side in each.sides)
+                for each in device.conflicts()
+            ]
+            assert found == sides
