@@ -40,6 +40,7 @@ from daemon.notes.folders.report import NotesFolderReport
 from daemon.spaces.moved_conflicts import carry_unshared
 from daemon.spaces.open_space import RunningSpace, vault_around, wait_while
 from daemon.spaces.person import PersonSpaces
+from daemon.spaces.renamed_folders import find_renamed
 from daemon.sync.store_and_forward.careful_renames import rename_if_free
 from fractality_client.messages import Message
 
@@ -218,6 +219,8 @@ async def _release(
             await carry_unshared(space, person.personal, keys)
         # The vault must not see these files as ignored, or their deletions are void.
         await vaults.release(vault.path, local.paths.get(record.source, ""))
+        if not await asyncio.to_thread(has_marker, path):  # it may just be renamed
+            path = await find_renamed(person.personal, space, folder) or path
         await asyncio.to_thread(remove_marker, path, record.space)
         await folders.remove(folder.path)
 

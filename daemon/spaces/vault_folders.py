@@ -30,10 +30,9 @@ from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import IGNORED, BaselineEntry, FileMark
 from daemon.formats.folder_marker import NOT_SHARED, is_marked_for
 from daemon.formats.ignore_rules import IgnoreRules, read_rules
-from daemon.notes.folders.crossing import MissingEmbeds, files_to_share, marked_folders
+from daemon.notes.folders.crossing import MissingEmbeds, files_to_share
 from daemon.notes.folders.disk.ignore_file import keep_ignoring
 from daemon.notes.folders.disk.marker_stamp import (
-    has_moved_marker,
     is_same_marker,
     marker_stamp,
 )
@@ -62,6 +61,7 @@ from daemon.spaces.open_space import (
     vault_around,
 )
 from daemon.spaces.person import PersonSpaces
+from daemon.spaces.renamed_folders import find_renamed
 from daemon.spaces.unsharing import follow_unshare
 from daemon.sync.store_and_forward.careful_renames import rename_if_free
 from daemon.system.attention import Attention
@@ -108,7 +108,11 @@ class VaultFolders:
             )
             if space and vault and folder.is_restored and not vault.is_restored:
                 is_missing = not is_admitted(space)  # else `_place` looks for it
-            if space and is_missing and (to := await self._find_renamed(space, folder)):
+            if (
+                space
+                and is_missing
+                and (to := await find_renamed(self._personal, space, folder))
+            ):
                 await self._relocate(space, folder, to, bool)
         ended = set[str]()
         for each in self._person.pending_unshares():
@@ -215,27 +219,6 @@ class VaultFolders:
             {**dict.fromkeys(former), own.field: msgspec.to_builtins(own)}
         )
 
-    async def _find_renamed(
-        self, space: RunningSpace, folder: NotesFolderReport
-    ) -> Path | None:
-        """Return the new path of a folder that was renamed on this device, if any."""
-        vaults, used = self._personal.notes_folders.paths, space.notes_folders.paths
-        stamp = await space.notes_folders.marker_stamp(folder.path)
-
-        def find() -> list[Path]:
-            roots = filter(Path.is_dir, map(Path, vaults))
-            return [
-                each
-                for root in roots
-                for each in marked_folders(root)
-                if stamp and has_moved_marker(each, stamp)
-                if is_marked_for(each, space.space) and str(each) not in used
-            ]
-
-        found = await asyncio.to_thread(find)
-        # On FAT, a copy can have the same stamp.
-        return found[0] if len(found) == 1 else None
-
     async def _relocate(
         self,
         space: RunningSpace,
@@ -277,7 +260,7 @@ class VaultFolders:
         for each in own:
             if each.source != record.source:
                 continue
-            if renamed := await self._find_renamed(space, each):
+            if renamed := await find_renamed(self._personal, space, each):
                 await self._relocate(space, each, renamed, bool)
                 path = renamed
             else:
