@@ -208,12 +208,16 @@ def node_restamp(node: Node) -> Entries:
     return {"label": _stamped(node.updated_ms, node.version, node.label)}
 
 
-def body_stamp(node: Node, device: DeviceId | None = None) -> Entries:
+def body_stamp(
+    node: Node, device: DeviceId | None = None, saved_ms: int = 0
+) -> Entries:
     """Return the entry that says that the body of a node was changed, and by whom.
 
-    It has the time and version of the node after the change.
+    It has the time and version of the node after the change. `saved_ms` is when a file
+    was saved that was read only later.
     """
-    return {_body_suffix(device): _encode((node.updated_ms, node.version)).decode()}
+    stamp = node.updated_ms, node.version, *([saved_ms] if saved_ms else ())
+    return {_body_suffix(device): _encode(stamp).decode()}
 
 
 def edited_ms(entries: Mapping[str, str], device: DeviceId | None) -> int:
@@ -222,7 +226,10 @@ def edited_ms(entries: Mapping[str, str], device: DeviceId | None) -> int:
     None stands for the entry that names no device.
     """
     stamp = _overlay(entries.get(_body_suffix(device), ""))
-    return 0 if stamp is None else stamp.time_ms
+    if stamp is None:
+        return 0
+    is_saved = isinstance(stamp.value, int) and 0 < stamp.value < stamp.time_ms
+    return int(stamp.value) if is_saved else stamp.time_ms
 
 
 def _body_suffix(device: DeviceId | None) -> str:

@@ -38,9 +38,16 @@ from crdt.yjs.versions import VersionKind
 
 
 def put_body(
-    batch: WriteBatch, command: PutBody | MergeBody, *, is_stale: bool = False
+    batch: WriteBatch,
+    command: PutBody | MergeBody,
+    *,
+    is_stale: bool = False,
+    saved_ms: int = 0,
 ) -> Outcome:
-    """Stage a whole text, merged with what changed since its base."""
+    """Stage a whole text, merged with what changed since its base.
+
+    `saved_ms` is when its file was saved, if that was not just now.
+    """
     limits.check_body(command.text)
     number, node = visible_node(batch, command.key)
     if not command.text and not batch.has_body(number):
@@ -54,7 +61,7 @@ def put_body(
     if is_stale:
         merged = as_stale(merged, command.text)
     if merged.conflicts:
-        own = SideAuthor(format_id(batch.device), batch.now_ms)
+        own = SideAuthor(format_id(batch.device), saved_ms or batch.now_ms)
         merged = with_authors(merged, last_editor(batch, node.key), own)
     present = batch.text(number) if records_in(node.metadata) else None
     is_changed = batch.write_text(number, node.key, lambda _: merged.text)
@@ -65,7 +72,7 @@ def put_body(
     elif present is not None:
         keep_unsettled(batch, number, node, "text", (present, merged.text))
     if is_changed and not keeps_time:
-        batch.note_edit(number)
+        batch.note_edit(number, saved_ms=saved_ms)
     return Outcome(node.key, is_changed=is_changed)
 
 

@@ -39,6 +39,12 @@ def dated_by_file(command: TakeItem, now_ms: int) -> TakeItem:
     return replace(command, node=node)
 
 
+def earlier_save_ms(command: TakeItem, now_ms: int) -> int:
+    """Return when an item's file was saved; 0 if that is unknown, or was just now."""
+    time_ms = saved_ms(command.own) or now_ms
+    return time_ms if now_ms - time_ms > _FRESH_MS else 0
+
+
 def derive_time(batch: WriteBatch, key: str) -> Outcome:
     """Advance a node's time of change to that of its file, but not into the future.
 

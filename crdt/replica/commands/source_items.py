@@ -56,7 +56,7 @@ from crdt.replica.commands.conflict_recording import (
 )
 from crdt.replica.commands.derived_edges import add_target, derive_edges
 from crdt.replica.commands.execution import execute
-from crdt.replica.commands.file_times import dated_by_file, derive_time
+from crdt.replica.commands.file_times import dated_by_file, derive_time, earlier_save_ms
 from crdt.replica.commands.imported_order import (
     follow_order,
     is_rearranged,
@@ -316,7 +316,8 @@ def _put_text(batch: WriteBatch, command: TakeItem) -> bool:
         source=command.source,
         keeps_time=isinstance(command.node, ImportNode),
     )
-    return put_body(batch, put, is_stale=command.is_stale).is_changed
+    saved_ms = earlier_save_ms(command, batch.now_ms)
+    return put_body(batch, put, is_stale=command.is_stale, saved_ms=saved_ms).is_changed
 
 
 def _fields(node: Node | PutNode | ImportNode) -> ItemFields:

@@ -70,8 +70,8 @@ from crdt.store.early_changes import (
     override_early_node,
 )
 from crdt.store.editors import claim_editors
-from crdt.store.journal import TotalsChange
 from crdt.store.entry_masks import EntryKey
+from crdt.store.journal import TotalsChange
 from crdt.store.shards import Shards
 from crdt.store.sources.given_items import HANDED_OVER, forget_given
 from crdt.store.text_versions import TextVersions, forget_versions
@@ -372,7 +372,9 @@ class WriteBatch:
             self.bodies.save(number, document)
             write_text_hash(self.connection, number, text)
 
-    def note_edit(self, number: int, *, is_typed: bool = False) -> None:
+    def note_edit(
+        self, number: int, *, is_typed: bool = False, saved_ms: int = 0
+    ) -> None:
         """Update a node's modification time and version because its body was edited.
 
         Each update costs an entry, so it is throttled to one per minute while the user
@@ -398,7 +400,7 @@ class WriteBatch:
             version=version,
             has_body=self.has_body(number),  # `before` may predate the edit
         )
-        self.write_entries(after.key, body_stamp(after, self.device))
+        self.write_entries(after.key, body_stamp(after, self.device, saved_ms))
         self.set_node(number, before, after)
 
     def write_entries(self, key: NodeKey, entries: Entries) -> None:

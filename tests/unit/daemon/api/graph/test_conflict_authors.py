@@ -1,5 +1,6 @@
 """The sides of a conflict are named truly, or not at all."""
 
+import os
 from types import SimpleNamespace
 
 import pytest
@@ -51,3 +52,51 @@ def test_the_sides_of_a_disputed_property_have_their_devices():
             for side, author in zip(found.sides, found.authors, strict=True):
                 assert author.device
                 assert (author.device == THIS_DEVICE) == (side == f"year: {own}\n")
+
+
+def only_conflict(device):
+    (found,) = device.replica.read_store(lambda e: [*read_conflicts(e, None, ("", ""))])
+    return found
+
+
+@pytest.mark.parametrize("is_read", [True, False])
+@pytest.mark.parametrize("order", [1, -1])
+def test_the_sides_of_a_picture_have_their_devices(order, is_read):
+    """Also if one of the files is read only after the other has arrived."""
+    with with_folders(2) as devices:
+        devices[0].write("a.png", "first")
+        exchange(*devices)
+        for device in devices:
+            device.write("a.png", device.folder.name)
+        for device in devices[::order][: 1 + is_read]:
+            device.settle()
+        exchange(*devices[::order])
+
+        for device in devices:
+            authors = [each.device for each in only_conflict(device).authors]
+            assert all(authors)
+            is_first = device.read()["a.png"] == device.folder.name
+            assert [e == THIS_DEVICE for e in authors] == [is_first, not is_first]
+
+
+@pytest.mark.parametrize("is_read", [True, False])
+def test_a_side_has_the_time_of_its_file(is_read):
+    """The daemon was off when the file was saved."""
+    with with_folders(2) as devices:
+        devices[0].write("n.md", "Give 1 ml.\n")
+        exchange(*devices)
+        saved_ms = devices[0].device.now_ms // 1000 * 1000 + 3_600_000
+        for hours, device in enumerate(devices):
+            device.device.now_ms += 86_400_000
+            device.write("n.md", f"Give {hours + 2} ml.\n")
+            os.utime(device.folder / "n.md", (saved_ms / 1000 + hours * 3600,) * 2)
+        for device in devices[: 1 + is_read]:
+            device.settle()
+        exchange(*devices)
+
+        for found in map(only_conflict, devices):
+            times = [each.time_ms for each in found.authors]
+            assert dict(zip(found.sides, times, strict=True)) == {
+                "Give 2 ml.\n": saved_ms,
+                "Give 3 ml.\n": saved_ms + 3_600_000,
+            }
