@@ -16,6 +16,7 @@ from crdt.read_model.graph_snapshot import GraphSnapshot
 from crdt.read_model.graph_view import CommittedView
 from crdt.store.sqlite_errors import store_errors
 from daemon.access.token_requests import TokenRequests
+from daemon.api.graph.vaults import admit_newcomers
 from daemon.api.openapi import openapi_document
 from daemon.api.routes import ROUTES
 from daemon.api.service import Service
@@ -280,4 +281,5 @@ async def _open_service(
         backup_writer=backup_writer,
     )
     _connect_backups(service, personal or service)
+    wikilinks.on_newcomers = partial(admit_newcomers, service)
     return service

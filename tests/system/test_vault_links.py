@@ -15,7 +15,14 @@ from tests.support.daemons.daemons import (
     wait_until,
 )
 from tests.support.daemons.device_groups import start
-from tests.support.daemons.households import run, save, share, vault, wait_calm
+from tests.support.daemons.households import (
+    household,
+    run,
+    save,
+    share,
+    vault,
+    wait_calm,
+)
 from tests.support.daemons.phone import APP, ScriptedPhone
 from tests.support.daemons.spaces import in_space, new_space
 
@@ -217,6 +224,25 @@ def test_a_new_shared_note_takes_no_personal_link(owner):
 
     assert owner.text("Trip.md") == "[[deep/er/Tent]] [[deep/er/Stove]]\n"
     assert owner.meant("Trip.md", "Stove") == owner.locate("Home/Stove.md")
+
+
+def test_no_way_to_a_new_note_takes_a_link_from_another_space():
+    """Also if only its folder gives it a path."""
+    with household() as house:
+        ada = house.first("ada")
+        others = "deep/er/Lamp", "Home/old/Rope", "Home/old/2031-05-06"
+        save(ada, {f"{each}.md": "old\n" for each in others})
+        save(ada, {"Kit.md": "[[Lamp]] [[Rope]] [[2031-05-06]]"})
+        run(ada, "folder", "add", vault(ada), "--with-new-thoughts")
+        home = share(ada, "Home")
+        wait_calm(ada)
+
+        run(ada, "add", "Lamp", "--space", home)
+        ada.api.put_node("Rope", "Rope")
+        ada.api.request("POST", "/v1/daily-notes", {"day": "2031-05-06"})
+
+        kept = " ".join(f"[[{each}]]" for each in others)
+        wait_until(lambda: (vault(ada) / "Kit.md").read_text() == kept)
 
 
 def test_a_moved_note_keeps_its_file_name(owner):

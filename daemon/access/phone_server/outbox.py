@@ -88,6 +88,8 @@ class TakenEntry(msgspec.Struct, frozen=True):
     """The id of the changes that are undone together."""
     former: Node | None
     """The node before the change."""
+    is_new_day: bool = False
+    """Whether the change has made a daily note."""
 
 
 def read_entry(
@@ -161,7 +163,7 @@ def take_entry(
         return None
     request = sha256(f"{phone.id} {entry.number}".encode()).digest()[:16]
     key, commands = _target_note(replica, entry, now_ms)
-    former = _node(replica, key)
+    former, creating = _node(replica, key), list[Executable]()
     if entry.kind == "daily" and (former is None or former.type in LINKED_TYPES):
         with suppress(RefusedError):  # then it is an ordinary note
             key, creating = daily(replica)
@@ -184,7 +186,7 @@ def take_entry(
         if is_refused(done):  # the fallback note is full, too
             last = [PutBody(key, entry.text)] if entry.kind == "text" else []
             replica.apply(last, now_ms, request, lambda store, _: note(store))
-    return TakenEntry(NodeKey(key), request, former)
+    return TakenEntry(NodeKey(key), request, former, bool(creating))
 
 
 def _change(

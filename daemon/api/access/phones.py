@@ -5,7 +5,7 @@ from collections.abc import AsyncIterator, Iterator
 from datetime import UTC, datetime
 from functools import partial
 from http import HTTPStatus
-from typing import Annotated, Final
+from typing import TYPE_CHECKING, Annotated, Final
 
 import msgspec
 from aiohttp import web
@@ -25,6 +25,7 @@ from daemon.access.phone_server.invitation import PhoneInvitationState
 from daemon.access.phone_server.outbox import (
     MAX_ENTRY_BYTES,
     OutboxEntry,
+    TakenEntry,
     read_entry,
     take_entry,
 )
@@ -38,6 +39,9 @@ from daemon.attachments.described import UNKNOWN_TYPE, file_metadata
 from daemon.formats.markdown.attachments import ATTACHED, FILE_TYPE
 from daemon.formats.timestamps import format_time
 from fractality_client.messages import Message
+
+if TYPE_CHECKING:
+    from daemon.notes.link_tracking.requests import LinkRequest
 
 _MOST_ADDRESSES: Final = 4
 """The maximum number of addresses in a QR code; more would make it hard to scan."""
@@ -250,7 +254,7 @@ async def post_outbox(call: Call) -> web.Response:
             taken.key, entry.label, taken.request, placeholders=False
         )
     elif taken is not None and entry.kind == "daily":
-        await service.wikilinks.run(lambda e: e.link_created(taken.key), taken.request)
+        await service.wikilinks.run(partial(_link_daily, taken), taken.request)
     elif taken is not None and entry.kind == "property" and (former := taken.former):
         await service.wikilinks.run(
             lambda e: e.follow_properties(former), taken.request
@@ -258,6 +262,11 @@ async def post_outbox(call: Call) -> web.Response:
     elif taken is not None and entry.kind == "label" and entry.name:
         await _rename_file(call, taken.key, entry.name)
     return json_response(OutboxDocument(await _taken(call)))
+
+
+def _link_daily(taken: TakenEntry, request: LinkRequest) -> None:
+    request.admit([taken.key] if taken.is_new_day else ())
+    request.link_created(taken.key)
 
 
 async def _rename_file(call: Call, key: str, name: str) -> None:

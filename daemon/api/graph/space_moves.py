@@ -171,7 +171,7 @@ async def move_to_space(call: Call, body: MoveTarget) -> web.Response:
     if vault and before and after and before.part.vault == after.part.vault:
         from daemon.notes.link_tracking.vault_moves import MovedFile  # slow to load
 
-        await update_personal_links(call, vault, [MovedFile(before, after)])
+        await update_personal_links(call.service, vault, [MovedFile(before, after)])
     return json_response(msgspec.structs.replace(moved, key=keys[key]))
 
 

@@ -4,11 +4,12 @@ Rule: a program sees only its own space, and a phone only the spaces granted to 
 note parsers are slow to import, so they load only if a vault has a shared folder.
 """
 
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from pathlib import Path, PurePath
 from typing import TYPE_CHECKING
 
 from crdt.graph.origin import Origin
+from crdt.ids import NodeKey
 from crdt.store.phones import Phone
 from crdt.unicode_forms import normalized
 from daemon.api.routing import ScopedCall
@@ -48,14 +49,20 @@ def tree_path(service: ScopedService, name: str) -> str:
 
 def shared_parts(call: ScopedCall) -> list[VaultPart]:
     """Return the folders of shared spaces in vaults, as far as a caller sees them."""
-    spaces, personal = reached_spaces(call), call.service.coordinator.person.personal
+    return _shared_parts(call.service, reached_spaces(call))
+
+
+def _shared_parts(
+    service: ScopedService, spaces: Mapping[str, ScopedService]
+) -> list[VaultPart]:
+    personal = service.coordinator.person.personal
     if personal.space not in spaces:
         return []
     found = {
         (each.space, each.source): VaultPart(
             each.space, each.source, each.vault, each.path
         )
-        for each in call.service.coordinator.person.folders
+        for each in service.coordinator.person.folders
         if each.space in spaces
     }
     # The disk is ahead of the records.
@@ -89,19 +96,21 @@ def vault_links(call: ScopedCall) -> VaultLinks | None:
     """Return a link resolver across spaces for the vaults of the request's space; None
     if none of them has a shared folder.
     """
-    shared, personal = shared_parts(call), call.service.personal or call.service
-    vaults = {
-        each.vault
-        for each in shared
-        if call.service.space in (each.space, personal.space)
-    }
+    return _vault_links(call.service, reached_spaces(call))
+
+
+def _vault_links(
+    service: ScopedService, spaces: Mapping[str, ScopedService]
+) -> VaultLinks | None:
+    shared, personal = _shared_parts(service, spaces), service.personal or service
+    vaults = {e.vault for e in shared if service.space in (e.space, personal.space)}
     if not vaults:
         return None
     from daemon.notes.link_tracking.vault_links import VaultLinks
 
     parts = [VaultPart(personal.space, each, each) for each in sorted(vaults)]
     parts += (each for each in shared if each.vault in vaults)
-    readers = {space: e.link_reader for space, e in reached_spaces(call).items()}
+    readers = {space: e.link_reader for space, e in spaces.items()}
     return VaultLinks(parts, readers)
 
 
@@ -135,11 +144,22 @@ async def keeping_links[Result](
     result = await change()
     after, known = await vault.all_files(call.service.space), {e.node for e in before}
     moves, new = moved_files(before, after), [e for e in after if e.node not in known]
-    return result, await update_personal_links(call, vault, moves, new)
+    return result, await update_personal_links(call.service, vault, moves, new)
+
+
+async def admit_newcomers(service: Service, keys: Sequence[NodeKey]) -> None:
+    """Keep notes that got their paths in a space from taking personal links that lead
+    to other spaces.
+    """
+    spaces = (service.personal or service).covered_spaces()
+    if (vault := _vault_links(service, {e.space: e for e in spaces})) is not None:
+        new = await vault.files((), keys)
+        own = [each for each in new if each.part.space == service.space]
+        await update_personal_links(service, vault, [], own)
 
 
 async def update_personal_links(
-    call: ScopedCall,
+    service: ScopedService,
     vault: VaultLinks,
     moves: list[MovedFile],
     new: Sequence[PartFile] = (),
@@ -149,7 +169,7 @@ async def update_personal_links(
     """
     from daemon.notes.link_tracking.vault_moves import follow_moves
 
-    personal = call.service.personal or call.service
+    personal = service.personal or service
     if not (moves or new) or not isinstance(personal, Service):
         return 0
     if personal.owner.replica.is_read_only:

@@ -74,15 +74,20 @@ class LinkRequest:
         self.derive([key])
         self.follow_name(key)
 
-    def admit(self, keys: Iterable[str], foreign: Sequence[ForeignFile] = ()) -> None:
+    def admit(
+        self, keys: Iterable[str], foreign: Sequence[ForeignFile] | None = None
+    ) -> None:
         """Keep nodes that were just created or restored from taking the paths or the
-        links of others. `foreign` are the files of shared folders in the vault.
+        links of others. `foreign` are the files of shared folders in the vault;
+        without them, the links to other spaces are updated afterwards.
         """
         keys = [*dict.fromkeys(keys)]
         for node in filter(None, map(self.names.node, keys)):
             self.apply([*giving_way(self.linker, node)])
         files = [e for e in map(self.names.node, keys) if e and origin_of(e)]
-        with self.names.including(foreign):
+        if foreign is None:
+            self.linker.newcomers.update(each.key for each in files)
+        with self.names.including(foreign or ()):
             commands = [*relink_around(self.linker, files, self.scope)] if files else []
             if self._canvases is not None:
                 commands += relink_canvases_around(

@@ -6,7 +6,7 @@ The Markdown parser is slow to import, so it is loaded on first use.
 import asyncio
 import logging
 from collections import Counter
-from collections.abc import AsyncIterator, Callable, Sequence
+from collections.abc import AsyncIterator, Awaitable, Callable, Sequence
 from contextlib import AsyncExitStack, asynccontextmanager, suppress
 from functools import partial
 from typing import TYPE_CHECKING, Final
@@ -87,6 +87,8 @@ class Wikilinks(RunningPart):
         self._linker: Linker | None = None
         self.canvases: CanvasFiles | None = None
         """The store of the canvases' bytes; None until the attachments have started."""
+        self.on_newcomers: Callable[[Sequence[NodeKey]], Awaitable[None]] | None = None
+        """Updates the links that `Linker.newcomers` take from other spaces."""
         self._events: list[Event] = []
         """Changes that were not looked at yet, up to one more than `_MANY`."""
         self._has_events = asyncio.Event()
@@ -248,6 +250,10 @@ class Wikilinks(RunningPart):
             pass
         if await self._attempt(lambda each: each.linker.is_paused):
             self._has_events.set()
+        if self._linker is not None and self._linker.newcomers:
+            keys = await self._attempt(_take_newcomers)
+            if keys and self.on_newcomers is not None:
+                await self.on_newcomers(keys)
 
     async def _attempt[Result](
         self, work: Callable[[LinkRequest], Result], scope: NodeScope = EVERYTHING
@@ -260,6 +266,11 @@ class Wikilinks(RunningPart):
         except Exception as error:  # noqa: BLE001  # the next text must be followed
             logger.warning("could not create edges for links: %s", logged(error))
             return None
+
+
+def _take_newcomers(request: LinkRequest) -> list[NodeKey]:
+    keys, request.linker.newcomers = request.linker.newcomers, set()
+    return sorted(keys)
 
 
 def _linked_types(replica: Replica, key: NodeKey) -> set[str]:

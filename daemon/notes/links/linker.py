@@ -63,6 +63,9 @@ class Linker:
         """Imports that are under way. Their notes get their edges only at the end."""
         self.typing: Container[NodeKey] = ()
         """Texts that somebody is typing in. They get their edges at a pause."""
+        self.newcomers: set[NodeKey] = set()
+        """Notes that got their first paths here, and may have taken links from their
+        namesakes in other spaces."""
         self._written: set[NodeKey] = set()
         """Nodes that this device has changed since it derived their edges."""
         self._moved: dict[NodeKey, str] = {}

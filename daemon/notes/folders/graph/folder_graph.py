@@ -601,12 +601,14 @@ class FolderGraph:
 
     def give_items(self, actions: Sequence[GiveItem]) -> None:
         """Assign nodes their new or first paths within the source."""
+
+        def give(replica: Replica) -> None:
+            placed = (each.node for each in actions if each.first is None)
+            self._source.linker(replica).newcomers.update(placed)
+            self._source.write(replica, commands=self._names(replica).giving(actions))
+
         if actions:
-            self._in_owner(
-                lambda replica: self._source.write(
-                    replica, commands=self._names(replica).giving(actions)
-                )
-            )
+            self._in_owner(give)
 
     def rename_node(
         self, agreed: BaselineEntry, key: NodeKey, item: str | None
