@@ -45,6 +45,8 @@ FORMER: Final = ".fractality/former"
 """The `item_tag` of each of a node's recent previous paths."""
 _FOLLOWED: Final = ".fractality/followed"
 """The `item_tag` of a node's path, and of those that it left only with its folder."""
+_DISPLACED: Final = ".fractality/displaced"
+"""The `item_tag` of a path that a node got because another one had its former path."""
 _MADE: Final = ".fractality/made/"
 """Prefix of the fields that record where a file was created; a notes folder's id and a
 counter follow. The value has hashes of the key and the path. The key's hash keeps a
@@ -209,6 +211,16 @@ def folder_renames(metadata: Metadata) -> tuple[str, ...]:
     tags = _tags(metadata, _FOLLOWED)
     is_current = tags and tags[0] == item_tag(item_in(metadata) or "")
     return (*tags[1:],) if is_current else ()
+
+
+def as_displaced(item: str) -> Metadata:
+    """Return the metadata that record a new `item` as due to a clash of paths."""
+    return {_DISPLACED: item_tag(item)}
+
+
+def is_displaced(metadata: Metadata) -> bool:
+    """Whether a node has its path only because another one has the former."""
+    return metadata.get(_DISPLACED) == item_tag(item_in(metadata) or "")
 
 
 def joined_path(base: str, one: str, two: str) -> str | None:

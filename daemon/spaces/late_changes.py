@@ -28,6 +28,7 @@ from crdt.graph.origin import (
     device_tag,
     has_left,
     has_outlived_erasure,
+    is_displaced,
     is_erased_unaware,
     moved_to,
 )
@@ -339,7 +340,8 @@ def _new_path(note: _Moved) -> NewPath | None:
     was shared meanwhile, and so is meant to stay private.
     """
     before, after = note.departure.item, note.now.item
-    if basename(after) == basename(marked_path(before, note.key)):
+    is_marked = basename(after) == basename(marked_path(before, note.key))
+    if is_marked or is_displaced(note.now.node.metadata):
         after = before  # another note has got its path
     if not (folder := note.departure.shared_folder):
         return NewPath(before, after)

@@ -57,6 +57,7 @@ from crdt.graph.commands import (
     Undo,
 )
 from crdt.graph.origin import (
+    as_displaced,
     as_followed,
     as_returned,
     item_in,
@@ -198,6 +199,8 @@ def _set_origin(batch: WriteBatch, command: SetOrigin) -> Outcome:
     metadata = with_origin(before.metadata, command.origin)
     if command.with_folder:
         metadata |= as_followed(before.metadata, command.origin.item)
+    if command.is_displaced:
+        metadata |= as_displaced(command.origin.item)
     former, item = item_in(before.metadata) or "", command.origin.item
     is_renamed = basename(former) != basename(item) and not command.is_displaced
     if moved_space(before) and is_renamed:

@@ -7,7 +7,7 @@ file other than those of `editor_paths`.
 import hashlib
 import re
 import unicodedata
-from collections.abc import Container, Iterable
+from collections.abc import Container, Iterable, Iterator
 from enum import Enum, auto
 from pathlib import PurePosixPath
 from posixpath import splitext
@@ -15,6 +15,7 @@ from typing import Final
 
 from crdt.ids import NodeKey
 from daemon.formats.markdown.notes import SUFFIX, is_note
+from daemon.formats.numbered_names import numbered_names
 from daemon.notes.folders.editor_paths import ALL_EDITOR_FILES, EDITOR_FOLDER
 from daemon.notes.foreign_files import is_foreign, is_helper
 from fractality_client import platform
@@ -149,6 +150,11 @@ def is_any_below(paths: Iterable[str], others: Container[str]) -> bool:
 def local_path(item: str) -> str:
     """Return the path `item`, or a portable variant if this system forbids it."""
     return item if platform.allows_path(item) else portable_path(item)
+
+
+def numbered_paths(path: str) -> Iterator[str]:
+    """Yield a path, then the same with `1`, `2` and so on after its name."""
+    return numbered_names(*_split_ending(path))
 
 
 def marked_path(path: str, key: NodeKey) -> str:

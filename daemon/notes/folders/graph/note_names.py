@@ -18,7 +18,6 @@ from crdt.graph.origin import (
     Origin,
     former_items,
     is_revived,
-    item_in,
     item_tag,
     origin_of,
     was_last_replaced,
@@ -36,7 +35,6 @@ from daemon.formats.markdown.relabelling import relabelling
 from daemon.formats.records import ExportedNode
 from daemon.formats.tar import ArchivedFile
 from daemon.notes.folders.graph.shown_notes import ShownNotes
-from daemon.notes.folders.note_paths import marked_path
 from daemon.notes.folders.plan.actions import GiveItem
 from daemon.notes.imports.changed_notes import SourceNotes
 from daemon.notes.moving.labels import has_derived_label, label_at
@@ -83,7 +81,6 @@ class NewNames:
             if first and self._is_revived(first) and not self._is_revived(key):
                 # It is about to be merged again, so the other one keeps the name.
                 key, first = first, key
-                item = marked_path(self._item_of(key), key)
             if first and self._content(first) == self._content(key) != b"":
                 yield from self._merging(key, first)
             else:
@@ -111,10 +108,6 @@ class NewNames:
     def _is_revived(self, key: NodeKey) -> bool:
         node = visible_node(self._replica, key)
         return node is not None and origin_of(node) is not None and is_revived(node)
-
-    def _item_of(self, key: NodeKey) -> str:
-        node = visible_node(self._replica, key)
-        return (node and item_in(node.metadata)) or ""
 
     def _content(self, key: NodeKey) -> bytes:
         """Return the bytes of a note, or the hash of an attachment."""

@@ -7,10 +7,11 @@ from crdt.graph.origin import item_tag, joined_path
 from crdt.ids import NodeKey
 from daemon.formats.markdown.notes import SUFFIX
 from daemon.notes.folders.note_paths import (
+    folded,
     is_kept_note,
     is_safe_path,
     item_at,
-    marked_path,
+    numbered_paths,
 )
 from daemon.notes.folders.plan.actions import (
     FileAction,
@@ -93,16 +94,21 @@ def renamed_nodes(known: Known, touched: Iterable[NodeKey]) -> Iterator[NodeRena
 def clashes(nodes: FolderNodes, touched: Iterable[NodeKey]) -> Iterator[GiveItem]:
     """Yield actions that assign paths to new nodes, and to nodes whose paths clash.
 
-    The first node keeps the path. Two devices may have used it for different files
-    while offline. A note that has left for another space comes last.
+    The first node keeps the path, and the others are numbered. Two devices may have
+    used it for different files while offline. A note that has left for another space
+    comes last.
     """
+    given = set[str]()
     for item in sorted({nodes.visible[e].item for e in touched if e in nodes.visible}):
         named = nodes.with_item(item)
         first, *others = sorted(named, key=lambda e: (e.is_new, e.has_left, e.key))
         if first.is_new:
             yield GiveItem(first.key, item)
-        for each in others:
-            yield GiveItem(each.key, marked_path(item, each.key), first.key)
+        paths = numbered_paths(item)
+        free = (e for e in paths if not nodes.named(e) and folded(e) not in given)
+        for each, path in zip(others, free, strict=False):
+            given.add(folded(path))
+            yield GiveItem(each.key, path, first.key)
 
 
 def displacements(known: Known, files: Scanned) -> list[FileAction]:

@@ -318,3 +318,22 @@ def test_only_an_edit_that_a_deleted_note_lacks_brings_it_back(two, text, is_edi
     phone.write("Dose.md", text)
     exchange(*two)
     assert [*laptop.read()] == [*phone.read()] == ["Dose.md"] * is_edit
+
+
+def test_different_notes_that_got_one_name_apart_are_numbered(three):
+    """A number that is in use is passed over."""
+    for number, device in enumerate(three):
+        device.write(f"{number}.md", f"Note {number}.\n")
+    three[0].write("Barn 1.md", "Older.\n")
+    exchange(*three)
+    for number, device in enumerate(three):
+        rename(device, f"{number}.md", "Barn.md")
+        device.settle()
+
+    exchange(*three)
+
+    files = three[0].read()
+    assert files.keys() == {"Barn.md", "Barn 1.md", "Barn 2.md", "Barn 3.md"}
+    assert files.pop("Barn 1.md") == "Older.\n"
+    assert sorted(files.values()) == [f"Note {number}.\n" for number in range(3)]
+    assert three[1].read() == three[2].read() == three[0].read()
