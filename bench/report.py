@@ -73,7 +73,7 @@ def print_table(figures: Sequence[Figure]) -> None:
             for case, unit in cases
         ),
     ]
-    _print_aligned(lines)
+    print_aligned(lines)
 
 
 def _cell(figure: Figure | None) -> str:
@@ -101,10 +101,10 @@ class Beside:
             [what, *(str(row.get(model, "-")) for model in models)]
             for what, row in self._rows.items()
         ]
-        _print_aligned([["", *models], *rows])
+        print_aligned([["", *models], *rows])
 
 
-def _print_aligned(lines: Sequence[Sequence[str]]) -> None:
+def print_aligned(lines: Sequence[Sequence[str]]) -> None:
     widths = [max(map(len, column)) for column in zip(*lines, strict=True)]
     for line in lines:
         cells = (text.ljust(width) for text, width in zip(line, widths, strict=True))
