@@ -30,7 +30,7 @@ _ROWS: Final = {
     "first sync": ("CPU", "written", "time", "peak memory"),
     "replace": ("CPU", "written", "time"),
     "rename": ("CPU", "written", "time"),
-    "save": ("CPU", "written", "time"),
+    "save": ("CPU", "written", "written with the upkeep", "time"),
     "append": ("sent for one", "kept in a home"),
     "rest": ("CPU", "memory"),
 }

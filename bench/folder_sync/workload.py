@@ -68,7 +68,7 @@ def measure_folder(
         yield from run.change("replace", partial(files.replace_word, here, word))
         yield from run.change("rename", partial(files.rename_largest_folder, here))
         yield from run.rest(pace.rest_seconds)
-        yield from run.saves(pace.saves)
+        yield from run.saves(pace.saves, pace.rest_seconds)
         yield from run.appends(pace.appends)
 
 
@@ -115,7 +115,7 @@ class _Run:
         yield Figure("rest, CPU", 0, "%", share)
         yield Figure("rest, memory", 0, "MB", self._memory("VmRSS"))
 
-    def saves(self, count: int) -> Iterator[Figure]:
+    def saves(self, count: int, upkeep_seconds: float) -> Iterator[Figure]:
         notes = files.notes_in(self._here)
         chosen = notes[:: max(1, len(notes) // count)][:count]
         before, waits = self._used(), []
@@ -131,6 +131,9 @@ class _Run:
         yield Figure("save, time", 1, "s", median(waits), count=len(waits))
         yield Figure("save, CPU", 1, "s", used.cpu / len(waits))
         yield Figure("save, written", 1, "MB", used.written / len(waits))
+        time.sleep(upkeep_seconds)
+        written = self._since(before).written / len(waits)
+        yield Figure("save, written with the upkeep", 1, "MB", written)
         self._check_equal(None)
 
     def appends(self, count: int) -> Iterator[Figure]:
