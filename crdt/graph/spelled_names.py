@@ -15,7 +15,7 @@ _TAG_TARGET: Final = f',"{TAG_PREFIX}'
 
 
 def spells_name(map_name: str, key: str, value: str) -> bool:
-    """Whether an entry is of a tag or a property, or is the base of an edge to a tag."""
+    """Whether an entry belongs to a tag or a property, or makes an edge to a tag."""
     node, _, suffix = key.partition(SEPARATOR)
     if node.startswith(TAG_PREFIX):
         return True

@@ -11,7 +11,14 @@ import msgspec
 from msgspec.structs import replace
 
 from crdt.graph.erasure import ERASED_LABEL
-from crdt.graph.origin import as_erased, is_erased, is_unused, shown_metadata, trash_marks, without_blank_marks
+from crdt.graph.origin import (
+    as_erased,
+    is_erased,
+    is_unused,
+    shown_metadata,
+    trash_marks,
+    without_blank_marks,
+)
 from crdt.graph.records import TAG_PREFIX, Edge, Metadata, Node
 from crdt.graph.schema import (
     WITHHELD,
@@ -34,7 +41,9 @@ class WithheldFields(msgspec.Struct, frozen=True):
     """Its edges to tags, which left the shard with it."""
 
     @classmethod
-    def of(cls, node: Node, tags: tuple[Edge, ...], *, is_edited: bool = False) -> WithheldFields:
+    def of(
+        cls, node: Node, tags: tuple[Edge, ...], *, is_edited: bool = False
+    ) -> WithheldFields:
         """Copy the fields of a node, but for those that the blank node keeps."""
         kept = trash_marks(node.metadata)
         metadata = {name: e for name, e in node.metadata.items() if name not in kept}

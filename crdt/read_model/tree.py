@@ -9,7 +9,7 @@ from typing import Final, Literal
 import apsw
 import msgspec
 
-from crdt.graph.records import TAG_PREFIX, DEFAULT_EDGE_TYPE, MINOR_TYPES
+from crdt.graph.records import DEFAULT_EDGE_TYPE, MINOR_TYPES, TAG_PREFIX
 from crdt.graph.scope import EVERYTHING, NodeScope
 from crdt.ids import KEY_END, NodeKey
 from crdt.index.edges_of_type import EdgesOfType

@@ -60,8 +60,8 @@ from crdt.store.bodies import load_body
 from crdt.store.database import Connection
 from crdt.store.devices import OWN_DEVICE, device_ids
 from crdt.store.editors import editors_of
-from crdt.store.settings import ALL_CARRIED, read_carried, write_carried
 from crdt.store.entry_masks import EntryKey
+from crdt.store.settings import ALL_CARRIED, read_carried, write_carried
 from crdt.store.shards import Shards
 from crdt.vectors import MARK_BYTES
 from crdt.yjs.derived_clients import is_derived

@@ -43,15 +43,15 @@ from crdt.envelopes.payload import (
 )
 from crdt.envelopes.sealed_record import SALT_BYTES
 from crdt.graph.erasure import may_have_marker
+from crdt.graph.records import TAG_PREFIX
 from crdt.ids import SHARD_COUNT, DeviceId, NodeKey, ShardNumber, shard_of
+from crdt.index.graph_index import GHOST
 from crdt.keys.identity import Identity
 from crdt.keys.space_keys import SpaceKeys
 from crdt.roster.roster import Roster
 from crdt.store.bodies import stored_updates
 from crdt.store.database import Connection
 from crdt.store.devices import OWN_DEVICE, device_ids
-from crdt.graph.records import TAG_PREFIX
-from crdt.index.graph_index import GHOST
 from crdt.store.editors import editors_by_device
 from crdt.store.journal import Totals, read_totals
 from crdt.store.shards import Shards, without_deleted

@@ -40,15 +40,15 @@ from crdt.store.change_feed import begin_timeline
 from crdt.store.database import Database
 from crdt.store.devices import OWN_DEVICE
 from crdt.store.early_changes import EarlyEdges
+from crdt.store.entry_masks import Entry, EntryKey
 from crdt.store.journal import Totals, read_totals, write_totals
 from crdt.store.preemption import preemptible
 from crdt.store.settings import read_folders
-from crdt.yjs.masks import new_mask
-from crdt.store.entry_masks import Entry, EntryKey
 from crdt.store.shards import Shards
 from crdt.store.sqlite_errors import store_errors
 from crdt.store.store_files import commit_number
 from crdt.store.text_versions import TextVersions
+from crdt.yjs.masks import new_mask
 
 _KEY_CHARACTERS: Final = 600
 """Upper bound for an entry's key: a node key, and a field or metadata name."""
@@ -97,7 +97,11 @@ class GraphWriter:
             self.commits = commit_number(self.connection)
             """How many commits the store has had."""
             self.index = load_index(self.connection)
-            self.shards = Shards(self.connection, identity.client_id, self._new_mask if is_shared else None)
+            self.shards = Shards(
+                self.connection,
+                identity.client_id,
+                self._new_mask if is_shared else None,
+            )
             self.node_changes = NodeChanges(self.connection)
             self._unsealed = journal.replay(self.connection, self.totals, self.shards)
         self._nodes: dict[str, Node | None] = {}

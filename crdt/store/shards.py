@@ -131,7 +131,12 @@ class _Summaries(dict[int, _Shard]):
 class Shards:
     """All shards of one graph. Only the writer thread may use it."""
 
-    def __init__(self, connection: apsw.Connection, client_id: int, new_mask: NewMask | None = None) -> None:
+    def __init__(
+        self,
+        connection: apsw.Connection,
+        client_id: int,
+        new_mask: NewMask | None = None,
+    ) -> None:
         """Read the summary of each shard; load none. A shared space has `new_mask`."""
         self._new_mask = new_mask
         self._connection = connection

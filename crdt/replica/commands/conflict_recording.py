@@ -128,8 +128,8 @@ def keep_unsettled(
         others = [each for each in conflicts if each not in won]
         same = [*unsettled(others, *texts)]
         rivalled = still_rivalled(others, *texts) if len(same) < len(others) else ()
-        new = (e for e in rivalled if not any(overlap(e, each) for each in same))
-        merged = MergedText(texts[1], conflicts=(*same, *new, *rewritten(won, *texts)))
+        more = (e for e in rivalled if not any(overlap(e, each) for each in same))
+        merged = MergedText(texts[1], conflicts=(*same, *more, *rewritten(won, *texts)))
         record_conflicts(batch, number, merged, kind, part=part, late=late)
 
 

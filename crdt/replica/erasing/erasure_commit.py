@@ -20,8 +20,8 @@ from crdt.graph.withholding import is_former_tag, withheld_entries
 from crdt.ids import NodeKey, ShardNumber, shard_of
 from crdt.replica.merge import stage_difference
 from crdt.replica.staging.write_batch import WriteBatch
-from crdt.store.erasures import ErasureKind
 from crdt.store.entry_masks import EntryKey
+from crdt.store.erasures import ErasureKind
 from crdt.yjs.profile import EDGES, NODES
 
 

@@ -54,7 +54,9 @@ def with_copy(
 
 def _tags(batch: WriteBatch, number: int) -> tuple[Edge, ...]:
     edges = filter(None, map(batch.edge, batch.index.edges.outgoing(number)))
-    return (*(e for e in edges if e.target.startswith(TAG_PREFIX) and not e.is_deleted),)
+    return (
+        *(e for e in edges if e.target.startswith(TAG_PREFIX) and not e.is_deleted),
+    )
 
 
 def drop_copy(batch: WriteBatch, number: int) -> bool:

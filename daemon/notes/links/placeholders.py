@@ -2,8 +2,8 @@
 
 import posixpath
 from collections.abc import Iterable, Iterator
-from itertools import pairwise
 from functools import partial
+from itertools import pairwise
 
 from crdt.graph.commands import AddNode, Executable, PutEdge, RestoreNode, SetAside
 from crdt.graph.derived import is_derived
@@ -17,9 +17,9 @@ from crdt.read_model.graph_view import visible_node
 from crdt.read_model.rows import read_edges, read_node
 from crdt.replica.replica import Replica
 from daemon.formats.labels import label_of
+from daemon.formats.markdown.edges import tag_path
 from daemon.formats.markdown.note_paths import tag_of
 from daemon.formats.markdown.notes import PLACEHOLDER_TYPE, TAG_TYPE, TAGGED
-from daemon.formats.markdown.edges import tag_path
 
 
 def unneeded(replica: Replica, keys: Iterable[str]) -> list[Executable]:
