@@ -89,7 +89,7 @@ def note_shared_space(connection: apsw.Connection) -> None:
     )
 
 
-class SharedFolder(msgspec.Struct, frozen=True, array_like=True):
+class TransferFolder(msgspec.Struct, frozen=True, array_like=True):
     """The settings of a transfer folder."""
 
     path: str
@@ -102,16 +102,18 @@ class SharedFolder(msgspec.Struct, frozen=True, array_like=True):
     """In the personal space: whether it carries the shared spaces, too."""
 
 
-def read_folders(connection: apsw.Connection) -> tuple[SharedFolder, ...]:
+def read_folders(connection: apsw.Connection) -> tuple[TransferFolder, ...]:
     """Return this device's transfer folders."""
     query = "SELECT value FROM setting WHERE name = 'folders'"
     row = connection.execute(query).fetchone()
     if row is None:
         return ()
-    return msgspec.msgpack.decode(row[0], type=tuple[SharedFolder, ...])
+    return msgspec.msgpack.decode(row[0], type=tuple[TransferFolder, ...])
 
 
-def write_folders(connection: apsw.Connection, folders: Sequence[SharedFolder]) -> None:
+def write_folders(
+    connection: apsw.Connection, folders: Sequence[TransferFolder]
+) -> None:
     """Replace the stored transfer folders, in the caller's transaction."""
     connection.execute(
         "INSERT OR REPLACE INTO setting (name, value) VALUES ('folders', ?)",

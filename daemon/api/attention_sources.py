@@ -53,7 +53,7 @@ def sync_attention(service: ScopedService) -> Iterator[Attention]:
             yield Attention("waiting", "space", "", _AWAITS_MEMBER)
         yield from _devices(service)
         yield from _unavailable_files(service)
-        yield from _shared_folders(service)
+        yield from _transfer_folders(service)
     elif not service.is_shared:  # the coordinator reports a shared one
         removers = service.mesh.view.removers()
         told = explain_removal(removers) if removers else explain(Removed(is_here=True))
@@ -207,7 +207,7 @@ def _unavailable_files(service: ScopedService) -> Iterator[Attention]:
         yield Attention("notice", "space", "", cause, fix)
 
 
-def _shared_folders(service: ScopedService) -> Iterator[Attention]:
+def _transfer_folders(service: ScopedService) -> Iterator[Attention]:
     for each in service.peering.folders.reports():
         if each.cause == ABSENT and service.devices.state() == "synced":
             # A USB stick is unplugged most of the time, and no device waits for it.

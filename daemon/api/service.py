@@ -56,8 +56,8 @@ from daemon.sync.devices.overview import Overview
 from daemon.sync.live.bodies import LiveBodies
 from daemon.sync.pairing.joining_home import HomeJoiner
 from daemon.sync.pairing.pairing import Pairing
+from daemon.sync.transfer_folders.folder_list import TransferFolders
 from daemon.sync.transfer_folders.handover import Handover
-from daemon.sync.transfer_folders.shared_folders import SharedFolders
 from daemon.system.backups.backup_schedule import BackupSchedule
 from daemon.system.backups.backup_writer import BackupWriter
 from daemon.system.erasing import Erasing
@@ -118,7 +118,7 @@ class Peering(msgspec.Struct, frozen=True):
     overview: Overview
     pairing: Pairing
     joiner: HomeJoiner
-    folders: SharedFolders
+    folders: TransferFolders
     handover: Handover
     inventory: Inventory
     delivery: FileDelivery

@@ -39,8 +39,8 @@ from daemon.sync.pairing.pairing import Pairing
 from daemon.sync.recovery.roster_request import HANDLER_NAME as RECOVER
 from daemon.sync.recovery.roster_request import answer_recovery
 from daemon.sync.store_and_forward.sealed_folder import SealedFolder
+from daemon.sync.transfer_folders.folder_list import TransferFolders
 from daemon.sync.transfer_folders.handover import Handover
-from daemon.sync.transfer_folders.shared_folders import SharedFolders
 from daemon.wiring.store import OpenStore
 from transport.dialing.endpoint import Endpoint, Stream
 from transport.discovery.discovery import Discovery
@@ -105,7 +105,7 @@ async def serve_peers(
     )
     personal = store.personal.peering.folders if store.personal else None
     folders = await enter(
-        SharedFolders(
+        TransferFolders(
             home,
             identity,
             owner,

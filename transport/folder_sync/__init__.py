@@ -1,4 +1,4 @@
-"""The protocol for sync through a transfer folder ("shared folder" in the code).
+"""The protocol for sync through a transfer folder.
 
 Each device writes a `manifest` of what it has. From its `view` of the folder, `reading`
 and `writing` decide which files to read, write and delete. Nothing here touches a disk;

@@ -390,7 +390,7 @@ def _attention(session: Session) -> list[Finding]:
     ]
 
 
-def _shared_folders(home: Path) -> list[Path]:
+def _folders_in_use(home: Path) -> list[Path]:
     """Return the transfer folders and notes folders of a running daemon."""
     try:
         client = connect(home)
@@ -446,9 +446,9 @@ def service(
     manager = this_manager(scope, home)
     if verb == "install":
         give_back(home)
-        folders = _shared_folders(home) if system else []
+        folders = _folders_in_use(home) if system else []
         text = install(manager, folders)
-        if system and (known := _shared_folders(home)) != folders:
+        if system and (known := _folders_in_use(home)) != folders:
             text = install(manager, known)  # only a daemon that runs can name them
     else:
         text = {"remove": remove, "status": status}[verb](manager)

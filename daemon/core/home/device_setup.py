@@ -26,8 +26,8 @@ from crdt.store.programs import (
 )
 from crdt.store.settings import (
     KnownAddresses,
-    SharedFolder,
     StoredSchedule,
+    TransferFolder,
     read_addresses,
     read_folders,
     read_schedule,
@@ -64,7 +64,7 @@ class DeviceSetup(Confidential, frozen=True):
     notes_folders: Sequence[NotesFolder]
     waiting: Mapping[str, WaitingFolder]
     """The notes folders that still need a baseline, by `NotesFolder.mark`."""
-    transfer_folders: Sequence[SharedFolder]
+    transfer_folders: Sequence[TransferFolder]
     programs: Sequence[Program]
     uses: Sequence[ProgramUse]
     schedule: StoredSchedule | None

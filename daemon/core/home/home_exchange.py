@@ -27,7 +27,7 @@ from crdt.store.newcomers import write_awaits_member
 from crdt.store.private_files import write_private
 from crdt.store.settings import (
     ALL_CARRIED,
-    SharedFolder,
+    TransferFolder,
     write_carried,
     write_files_key,
     write_folders,
@@ -68,7 +68,7 @@ class NewDevice(Confidential, frozen=True):
     """The accepted statements of the roster, the device's own addition among them."""
     addresses: Sequence[tuple[DeviceId, str]]
     """Other devices, each with an address."""
-    folders: Sequence[SharedFolder] = ()
+    folders: Sequence[TransferFolder] = ()
     """Transfer folders through which it syncs from the beginning."""
     former: FormerStore | None = None
     """The data inherited in a rejoin; None if an empty device is replaced."""

@@ -15,7 +15,7 @@ from msgspec.structs import replace
 
 from crdt.keys.crypto import PersonKeys
 from crdt.keys.identity import Identity
-from crdt.store.settings import SharedFolder
+from crdt.store.settings import TransferFolder
 from daemon.sync.recovery.roster_request import ask_device
 from daemon.sync.recovery.source import (
     FoundStatements,
@@ -106,7 +106,7 @@ def _not_given(
 
 
 async def _ask_folder(
-    folder: SharedFolder, person: PersonKeys, identity: Identity
+    folder: TransferFolder, person: PersonKeys, identity: Identity
 ) -> FoundStatements:
     """Read a transfer folder's statements. The new device keeps reading the folder."""
     folder = replace(folder, access="read")

@@ -13,7 +13,7 @@ from crdt.errors import NotFoundError
 from crdt.ids import DeviceId
 from crdt.keys.crypto import PersonKeys
 from crdt.keys.identity import Identity
-from crdt.store.settings import SharedFolder
+from crdt.store.settings import TransferFolder
 
 
 class FoundStatements(msgspec.Struct, frozen=True):
@@ -23,7 +23,7 @@ class FoundStatements(msgspec.Struct, frozen=True):
     """The roster statements of all spaces of the person."""
     addresses: Sequence[tuple[DeviceId, str]] = ()
     """Devices, each with an address where the new device can reach it."""
-    folders: Sequence[SharedFolder] = ()
+    folders: Sequence[TransferFolder] = ()
     """Folders through which the new device can sync."""
 
 

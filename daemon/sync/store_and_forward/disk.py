@@ -19,7 +19,7 @@ from pathlib import Path
 from typing import Final
 
 from crdt.errors import FractalityError, InvalidError
-from crdt.store.settings import SharedFolder
+from crdt.store.settings import TransferFolder
 from fractality_client import platform
 from fractality_client.messages import Message
 from fractality_client.platform.cloud_files import means_dataless
@@ -175,7 +175,7 @@ def mount_of(path: Path) -> Path | None:
     return None
 
 
-def checked_folder(path: Path, home: Path) -> SharedFolder:
+def checked_folder(path: Path, home: Path) -> TransferFolder:
     """Validate a transfer folder for the device in `home`, or raise `InvalidError`."""
     if not path.is_absolute() or not path.is_dir():
         raise InvalidError(
@@ -184,7 +184,7 @@ def checked_folder(path: Path, home: Path) -> SharedFolder:
     path = path.resolve()
     _check_outside_home(path, home, "path")
     mount = mount_of(path)
-    return SharedFolder(str(path), None if mount is None else str(mount))
+    return TransferFolder(str(path), None if mount is None else str(mount))
 
 
 def resolved_place(text: str, home: Path, field: str = "path") -> str:
@@ -217,7 +217,7 @@ def _check_outside_home(path: Path, home: Path, field: str) -> None:
         raise InvalidError(field, detail)
 
 
-def files_of(folder: SharedFolder, inner: str = "") -> FolderFiles:
+def files_of(folder: TransferFolder, inner: str = "") -> FolderFiles:
     """Return access to a transfer folder's files, valid while its disk is mounted.
 
     With `inner`, use the subfolder of that name.

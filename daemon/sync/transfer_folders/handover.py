@@ -22,8 +22,8 @@ from crdt.vectors import VersionVector, covers
 from daemon.sync.devices.overview import Overview
 from daemon.sync.devices.report import DeviceReport
 from daemon.sync.store_and_forward.scan_report import ScanReport
+from daemon.sync.transfer_folders.folder_list import TransferFolders
 from daemon.sync.transfer_folders.report import FolderProgress
-from daemon.sync.transfer_folders.shared_folders import SharedFolders
 from transport.dialing.reasons import DialFailed
 from transport.space_sync.frames import Condition
 
@@ -83,7 +83,7 @@ class Handover(msgspec.Struct, frozen=True):
     """Waits until relays and transfer folders durably have this device's changes."""
 
     overview: Overview
-    folders: SharedFolders
+    folders: TransferFolders
     notes: Scanning
     awake_ms: Callable[[], int]
     settle_files: Callable[[], Awaitable[None]]

@@ -5,7 +5,7 @@ from typing import Final
 
 import msgspec
 
-from crdt.store.settings import SharedFolder
+from crdt.store.settings import TransferFolder
 from crdt.vectors import VersionVector
 from daemon.core.home.paused_parts import paused_part
 from daemon.sync.devices.status_messages import UPDATE_HERE
@@ -124,7 +124,7 @@ def explain_synced(notes_folder: str) -> tuple[str, str]:
 
 
 def explain_access(
-    folder: SharedFolder, standing: FolderStanding
+    folder: TransferFolder, standing: FolderStanding
 ) -> tuple[str, str] | None:
     """Return (cause, fix) if a restore or recovery paused a folder. None if not, or if
     a recovered device cannot read the folder for another reason.

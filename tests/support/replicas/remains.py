@@ -123,7 +123,7 @@ def of_relay(relay):
 
 
 def of_folder(folder, identity):
-    """Yield the records in all files of a shared folder."""
+    """Yield the records in all files of a transfer folder."""
     keys = folder_keys(identity.person_secret, identity.signing_seed)
     for path in folder.iterdir():
         name = read_name(keys, path.name)

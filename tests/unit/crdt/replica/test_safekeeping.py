@@ -14,7 +14,7 @@ from crdt.replica.pruning import AWAY_MS
 from crdt.roster.authoring import add
 from crdt.roster.roster import Role
 from crdt.roster.statement import apply_for
-from crdt.store.settings import SharedFolder, write_folders
+from crdt.store.settings import TransferFolder, write_folders
 from crdt.vectors import (
     LastEnvelope,
     VersionVector,
@@ -262,7 +262,7 @@ def test_a_shared_folder_counts_as_somebody() -> None:
     with scratch_folder() as folder:
         here = Device(folder / "here", members=PAIR[:1])
         with here.running() as replica:
-            shared = SharedFolder("/media/stick", None)
+            shared = TransferFolder("/media/stick", None)
             replica.write_store(lambda store: write_folders(store, [shared]))
             write(here, PutNode("a", "a"))
             replica.seal()

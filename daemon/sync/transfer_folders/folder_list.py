@@ -26,7 +26,7 @@ from crdt.errors import (
 )
 from crdt.ids import DeviceId
 from crdt.keys.identity import Identity
-from crdt.store.settings import SharedFolder, read_folders, write_folders
+from crdt.store.settings import TransferFolder, read_folders, write_folders
 from daemon.core.clocks import Clocks
 from daemon.core.home.migrations.upgrade import check_enrolled
 from daemon.core.home.space_folders import home_of
@@ -114,7 +114,7 @@ class _Steps(msgspec.Struct):
 class _Used(msgspec.Struct, eq=False):
     """An active transfer folder, with its polling tasks and last status."""
 
-    folder: SharedFolder
+    folder: TransferFolder
     thread: FolderThread
     exchange: FolderExchange
     inner: SealedFolder
@@ -133,7 +133,7 @@ class _Used(msgspec.Struct, eq=False):
     tasks: list[asyncio.Task[None]] = []
 
 
-class SharedFolders(RunningPart):
+class TransferFolders(RunningPart):
     """Syncs through all transfer folders, and tracks the status of each."""
 
     def __init__(
@@ -145,7 +145,7 @@ class SharedFolders(RunningPart):
         clocks: Clocks,
         *,
         carrier_in: Callable[[SealedFolder], AttachmentCarrier],
-        personal: SharedFolders | None,
+        personal: TransferFolders | None,
         notes: SyncedNotes,
     ) -> None:
         """`carrier_in` creates the carrier for each attachment subfolder.
@@ -154,7 +154,7 @@ class SharedFolders(RunningPart):
         """
         self._personal = personal
         self._notes = notes
-        self.of_shared_spaces: Final[set[SharedFolders]] = set()
+        self.of_shared_spaces: Final[set[TransferFolders]] = set()
         self._inheriting = asyncio.Lock()
         self._home = home
         self._identity = identity
@@ -182,7 +182,7 @@ class SharedFolders(RunningPart):
             for path in list(self._used):
                 await self._end(path)
 
-    def for_all_spaces(self) -> dict[str, SharedFolder]:
+    def for_all_spaces(self) -> dict[str, TransferFolder]:
         """Return the folders that carry all spaces and are not paused, by path."""
         folders = (each.folder for each in self._used.values())
         return {e.path: e for e in folders if e.all_spaces and e.access == "write"}
@@ -254,7 +254,7 @@ class SharedFolders(RunningPart):
         Raises `InvalidError` or `ConflictError`.
         """
 
-        def look() -> tuple[SharedFolder, bool]:
+        def look() -> tuple[TransferFolder, bool]:
             found = checked_folder(Path(text), home_of(self._home))
             return found, os.access(found.path, os.W_OK)
 
@@ -335,7 +335,7 @@ class SharedFolders(RunningPart):
             lambda each: each.write_store(lambda store: write_folders(store, folders))
         )
 
-    def _begin(self, folder: SharedFolder) -> _Used:
+    def _begin(self, folder: TransferFolder) -> _Used:
         identity, clocks = self._identity, self._clocks
         keys = folder_keys(identity.person_secret, identity.signing_seed)
         files = files_of(folder)
