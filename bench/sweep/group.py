@@ -165,7 +165,6 @@ def _web_steps(app: SweptApp, group: _Group, folder: SweptShare) -> list[SweepSt
 
     def select_all() -> None:
         list_changes()
-        app.page.get_by_label("Changed by").select_option("Ben")
         app.click_button("Select all")
 
     def compare() -> object:
@@ -174,7 +173,7 @@ def _web_steps(app: SweptApp, group: _Group, folder: SweptShare) -> list[SweepSt
     def open_comment() -> None:
         app.open_shared_note(folder.space, group.keys[0])
 
-    preview = partial(app.click_button, "selected…", "dialog ins")
+    preview = partial(app.click_button, "selected…", "dialog del")
     reply = partial(app.click_button, "Reply")
     return [
         SweepStep(

@@ -11,6 +11,8 @@ from bench.sweep.timing import BrowserWait, SweepStep, write_step
 from bench.sweep.vaults import QUERY_NOTE
 
 _SEARCH_FIELD: Final = ".say textarea"
+_TYPED_LETTERS: Final = 4
+"""The first letters of a word have the most hits."""
 
 
 def steps(scene: SweepScene) -> list[SweepStep]:
@@ -25,11 +27,6 @@ def steps(scene: SweepScene) -> list[SweepStep]:
     def panel(name: str, key: str, tab: str) -> SweepStep:
         before = partial(app.open_outline, key)
         return SweepStep(f"web: {name}", partial(app.click_tab, tab), before, times=1)
-
-    def switcher(name: str, words: str, typed: str = "") -> SweepStep:
-        act = partial(_slowest_key, app, words, typed)
-        before = partial(_open_switcher, app, typed)
-        return SweepStep(f"web: {name}, slowest key", act, before, times=1)
 
     open_switcher = partial(app.press, "Control+o", _SEARCH_FIELD)
     open_palette = partial(app.press, "Control+p", ".palette")
@@ -51,8 +48,17 @@ def steps(scene: SweepScene) -> list[SweepStep]:
         *(screen(f"settings, {each}", "settings", each) for each in sections),
         screen("graph view", "graph", shows=".land-name", job=10),
         SweepStep("web: quick switcher", open_switcher, home),
-        switcher("quick switcher", scene.vault.word),
-        switcher("task search", "Ben", typed="task-todo:"),
+        SweepStep(
+            "web: quick switcher, slowest key",
+            partial(_slowest_key, app, scene.vault.word[:_TYPED_LETTERS]),
+            partial(_open_switcher, app, ""),
+            times=1,
+        ),
+        SweepStep(
+            "web: task search",
+            partial(app.press, "/", ".found-task"),
+            partial(_open_switcher, app, "task-todo:/@Ben"),
+        ),
         SweepStep("web: command palette", open_palette, home),
         panel("backlinks of the most linked", linked, "Backlinks"),
         panel("related", short, "Related"),
@@ -73,11 +79,11 @@ def _open_switcher(app: SweptApp, typed: str) -> None:
     app.page.locator(_SEARCH_FIELD).fill(typed)
 
 
-def _slowest_key(app: SweptApp, words: str, typed: str) -> BrowserWait:
-    """Type words after what is `typed`; return the longest wait for a key's hits."""
+def _slowest_key(app: SweptApp, word: str) -> BrowserWait:
+    """Type a word, and return the longest wait for a key's hits."""
     return max(
-        app.press(letter, f'.say [data-words="{typed}{words[:at]}"]')
-        for at, letter in enumerate(words, 1)
+        app.press(letter, f'.say [data-words="{word[:at]}"]')
+        for at, letter in enumerate(word, 1)
     )
 
 

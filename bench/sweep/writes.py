@@ -130,14 +130,9 @@ def trash_steps(scene: SweepScene) -> list[SweepStep]:
 
 def _with_undo(device: SweptDevice, name: str, act: Action) -> list[SweepStep]:
     """Return a large change and its undoing, so later steps have the same vault."""
-    step = partial(
-        bulk_step,
-        before=device.wait_until_read,
-        is_needed=True,
-        idle_seconds=_REMOVAL_SECONDS,
-    )
+    step = partial(bulk_step, is_needed=True, idle_seconds=_REMOVAL_SECONDS)
     return [
-        step(f"api: {name}", act),
+        step(f"api: {name}", act, before=device.wait_until_read),
         step(f"api: undo: {name}", partial(_undo, device)),
     ]
 
