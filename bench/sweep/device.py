@@ -1,6 +1,5 @@
 """One device with its daemon, used through its commands and its API."""
 
-import json
 import subprocess
 from collections.abc import Collection, Sequence
 from contextlib import ExitStack
@@ -8,6 +7,7 @@ from pathlib import Path
 from typing import Any, Final
 
 from bench.process import PROGRAM, DaemonProcess
+from daemon.core.home.setup import initialise
 from tests.support.daemons.daemons import Api, wait_until
 
 PATIENCE_SECONDS: Final = 300.0
@@ -20,8 +20,7 @@ class SweptDevice:
         self.home = home
         self.has_model = has_model
         self._running = ExitStack()
-        made = self.run("--json", "init", "--yes", "--key-file")
-        self.phrase: str = json.loads(made)["words"]
+        self.phrase = initialise(home, "bench", "key-file", None).words
 
     def start(self, program: Sequence[str] = PROGRAM, **variables: str) -> None:
         """Start the daemon. Automatic backups are off: they would hit any step."""

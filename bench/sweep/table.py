@@ -22,7 +22,7 @@ def print_comparison(tenth: Timings, whole: Timings) -> int:
     for name in tenth | whole:
         small, large = tenth.get(name, "not run"), whole.get(name, "not run")
         if isinstance(small, str) or isinstance(large, str):
-            error = small if isinstance(small, str) else large
+            error = small if isinstance(tenth.get(name), str) else large
             errors.append(f"FAILED {name}: {error}\n")
         else:
             rows.append(_row(small, large))
