@@ -26,6 +26,7 @@ from tests.support.runs.selection import FIRST, NEEDS_SETUP, NOT_QUICK, SLOW, Li
 pytest_plugins = [
     "tests.support.runs.browser_failures",
     "tests.support.runs.cpu_times",
+    "tests.support.runs.deadline",
     "tests.support.runs.seeds",
     "tests.support.runs.slow_browser",
     "tests.support.runs.variants",
@@ -34,6 +35,8 @@ pytest_plugins = [
 TESTS: Final = Path(__file__).parent
 LONG: Final = ("networks", "page", "system", "interop", "compat")
 """Folders whose files can take a minute."""
+URGENT: Final = ("system/test_household.py", "compat/", "system/")
+"""These guard people's data, so they run first, in case a deadline ends the run."""
 SUITES: Final = {"first": FIRST, "slow": SLOW}
 """The suite `main` has all other tests."""
 
@@ -125,13 +128,18 @@ def _is_left_out(item: pytest.Item, config: pytest.Config) -> bool:
     return any(test in each for each in _excluded(config))
 
 
+def _urgency(file: Path) -> int:
+    name = file.relative_to(TESTS).as_posix()
+    return next((at for at, e in enumerate(URGENT) if name.startswith(e)), len(URGENT))
+
+
 def _places(files: Iterable[Path]) -> dict[Path, float]:
     """Mix long files, which wait much, with those that compute.
 
     The long ones are through early, so that at the end no process is alone with one.
     """
     long, short = [], []
-    for each in files:
+    for each in sorted(files, key=_urgency):
         (long if each.relative_to(TESTS).parts[0] in LONG else short).append(each)
     places = {each: number / len(short) for number, each in enumerate(short)}
     return places | {each: 0.7 * number / len(long) for number, each in enumerate(long)}

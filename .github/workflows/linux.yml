@@ -12,7 +12,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        command: [.ci/run, make test]
+        command: [.ci/run, make test, make test-slow]
     runs-on: ubuntu-latest
     timeout-minutes: 90
     # The tests need Debian's packages, network namespaces, a loop device and /dev/shm.

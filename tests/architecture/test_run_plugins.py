@@ -4,12 +4,13 @@ import os
 import re
 import subprocess
 import sys
+import time
 from pathlib import Path
 
 import pytest
 
 REPOSITORY = Path(__file__).parents[2]
-PLUGINS = "cpu_times", "seeds", "variants"
+PLUGINS = "cpu_times", "deadline", "seeds", "variants"
 FAILS_ONCE = """
 from pathlib import Path
 
@@ -66,6 +67,16 @@ def test_no_test_gets_a_second_try(tmp_path):
     ran = run(tmp_path, test_once=FAILS_ONCE)
 
     assert (ran.returncode, "1 failed" in ran.stdout) == (1, True), ran
+
+
+@pytest.mark.parametrize(("seconds", "said"), [(-1, "NOT RUN"), (3600, "1 failed")])
+def test_no_test_begins_after_the_deadline(tmp_path, seconds, said):
+    """The run says so. Before it, a failure counts as ever."""
+    deadline = str(int(time.time()) + seconds)
+
+    ran = run(tmp_path, "-rs", "--deadline", deadline, test_once=FAILS_ONCE)
+
+    assert (ran.returncode, said in ran.stdout) == (int(seconds > 0), True), ran
 
 
 @pytest.mark.parametrize(

@@ -85,7 +85,7 @@ def test_ci_runs_both_suites_and_allows_no_skip() -> None:
     assert {
         "export CI=true",
         "make test",
-        "make test-slow",
+        'make test-slow PYTEST="--deadline $deadline"',
         "make test-archive",
     } <= set(lines)
 
