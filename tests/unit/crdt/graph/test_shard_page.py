@@ -24,6 +24,7 @@ from crdt.graph.schema import (
     fold_edge,
     fold_node,
     node_changes,
+    version_stamp,
 )
 from crdt.ids import NodeKey, edge_id
 from crdt.yjs.profile import EDGES, NODES
@@ -94,6 +95,7 @@ def test_the_suffixes_are_those_that_changes_write() -> None:
         | handover_entry(node, NodeHandover(0, NodeKey("b"), 0, 1))
         | generation_entry(node, 1)
         | rejoined_entry(node)
+        | version_stamp(node)
         | branch_entry(node, "ID", [EDGE.id])
         | {f"{MARKER}ID": PLAIN_MARKER},
         EDGES: edge_changes(EDGE, edge, 2) | edge_changes(edge, plain, 3),
