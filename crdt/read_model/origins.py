@@ -195,8 +195,8 @@ def read_files(connection: apsw.Connection, prefix: str) -> list[tuple[str, Node
     rows = connection.execute(
         f"SELECT {_SOURCE} || '/' || {_ITEM}, key FROM node WHERE {_HAS_ORIGIN}"
         f" AND state = 1 AND {_SOURCE} {'=' if source else '>'} ?"
-        f" AND substr({_ITEM}, 1, ?) = ? AND (type = 'file' OR {_ITEM} LIKE '%.md')",
-        (source, len(folder), folder),
+        f" AND {_ITEM} BETWEEN ? AND ? AND ({_ITEM} LIKE '%.md' OR type = 'file')",
+        (source, folder, folder + KEY_END),
     )
     return [(path, NodeKey(key)) for path, key in rows if path.startswith(prefix)]
 
