@@ -69,6 +69,8 @@ def cut(text: str, columns: int) -> str:
 
 def width(text: str) -> int:
     """Return the number of terminal columns that `text` takes."""
+    if text.isascii():
+        return len(text)
     return sum(0 if unicodedata.combining(each) else 1 + is_wide(each) for each in text)
 
 
