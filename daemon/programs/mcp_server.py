@@ -17,7 +17,7 @@ import html
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from datetime import date, datetime
-from itertools import chain, islice
+from itertools import chain, islice, tee
 from typing import Annotated, Any, Final, Literal
 
 import msgspec
@@ -59,8 +59,6 @@ _INSTRUCTIONS: Final = (
     " notes: Markdown files in folders, which link by [[Title]] and have #tags. Search"
     " before you add one, and link it with those that it belongs to. "
 ) + NOTICE.replace("The JSON below", "What the tools return")
-_MOST_ENTRIES: Final = PAGE_BYTES // 20
-"""How many links or files to fetch for one result page: more than can fit."""
 _Day = Annotated[date | None, Field(description="By default today")]
 _Start = Annotated[int, Field(ge=0, description="Where an earlier call said to go on")]
 _READS: Final = ToolAnnotations(read_only_hint=True, open_world_hint=False)
@@ -178,7 +176,7 @@ class GraphTools:
                 each for each in graph.all_edges(target=key) if each.source != key
             )
             every = chain(graph.all_edges(source=key), inward)
-            edges = list(islice(every, start, start + _MOST_ENTRIES))
+            paged, edges = tee(islice(every, start, None))
             near = graph.neighbours(key, limit=1000)
             labels = {each.node.key: each.node.label for each in near}
 
@@ -186,7 +184,7 @@ class GraphTools:
                 other = edge.target if edge.source == key else edge.source
                 return labels.get(other) or graph.node(other).label
 
-            links = with_clear_keys(graph, page_and_next(map(_link, edges)))
+            links = with_clear_keys(graph, page_and_next(map(_link, paged)))
             found = (
                 {**link, "label_of_other": label(edge)}
                 for link, edge in zip(links, edges, strict=False)
@@ -212,8 +210,8 @@ class GraphTools:
         one has `list_goes_on_at`, the next `start`.
         """
         with self._graph() as graph:
-            changes = graph.unseen().items[start : start + _MOST_ENTRIES]
-            found = with_clear_keys(graph, page_and_next(msgspec.to_builtins(changes)))
+            changes = map(msgspec.to_builtins, graph.unseen().items[start:])
+            found = with_clear_keys(graph, page_and_next(changes))
         return _list_data(found, start, "list_goes_on_at")
 
     def list_folder(
@@ -224,10 +222,10 @@ class GraphTools:
         """List the folders, notes and other files in a folder."""
         with self._graph() as graph:
             path = folder_called(graph, folder) if folder.strip("/") else ""
-            entries = [
+            entries = (
                 {"path": e.path, **({"key": e.key} if e.key else {"notes": e.count})}
-                for e in islice(graph.folder(path), start, start + _MOST_ENTRIES)
-            ]
+                for e in islice(graph.folder(path), start, None)
+            )
             shown, end = list_page(
                 with_clear_keys(graph, page_and_next(entries)), start
             )

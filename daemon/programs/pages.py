@@ -6,6 +6,7 @@ characters or entries does not.
 
 from bisect import bisect_right
 from collections.abc import Iterable
+from itertools import islice, tee
 from typing import Any, Final
 
 import msgspec
@@ -43,7 +44,7 @@ def list_page[Item](items: Iterable[Item], start: int) -> tuple[list[Item], int 
 
 
 def page_and_next[Item](items: Iterable[Item]) -> list[Item]:
-    """Return the items of a page, and the next one. Only these need further work."""
-    listed = [*items]
-    page, _ = list_page(listed, 0)
-    return listed[: len(page) + 1]
+    """Return the items of a page, and the next one. No further ones are read."""
+    measured, kept = tee(items)
+    page, _ = list_page(measured, 0)
+    return [*islice(kept, len(page) + 1)]

@@ -44,6 +44,8 @@ def _keys_called(
 
 def keys_by_file_name(connection: apsw.Connection, name: str) -> list[NodeKey]:
     """Return the visible notes in any folder whose file has a name, without `.md`."""
+    if "/" in name:
+        return []
     wanted = f"{name}.md"
     terms = " ".join(term for word in typed_words(wanted) for term in word)
     rows = connection.execute(
