@@ -68,7 +68,7 @@ class _Writer:
 
     def save_file(self, path: str, key: str) -> None:
         """Append to a note's file, and wait until the daemon has read it."""
-        line = f"\n{self._new_text()}\n".encode()
+        line = f"\nSaved {next(self._scene.numbers)}.\n".encode()
         with (self._scene.vault.root / path).open("ab") as file:
             file.write(line)
         wait_until(lambda: line.strip() in self._device.get(node_path(key, "/body")))
