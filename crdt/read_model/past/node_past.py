@@ -245,6 +245,13 @@ def edge_made_in(connection: apsw.Connection, edge: int) -> int | None:
     return None if row is None else int(row[0])
 
 
+def first_edge_after(connection: apsw.Connection, step: int) -> int | None:
+    """Return the number of the first edge that a later step made, if any."""
+    query = "SELECT min(first_edge) FROM step WHERE id > ? AND first_edge < end_edge"
+    first: int | None = connection.execute(query, (step,)).get
+    return first
+
+
 def write_deleted(connection: apsw.Connection, key: str, *, is_deleted: bool) -> None:
     """Set whether the trash lists a node although it is marked as renamed or unused."""
     connection.execute(

@@ -1,13 +1,17 @@
-"""Deletes a node again that came back only because its folder was renamed.
+"""Deletes a node again that came back although nobody has edited it.
 
-Any concurrent change overrides a deletion, also a new path. But whoever renames a
-folder does not mean to keep each note in it. Rule: only the device that deleted the
-node repeats that, with the same time, so that a mark of a move stays valid. It repeats
-an erasure too, for the new path comes with the note's front matter.
+Any concurrent change overrides a deletion, also a new path or a derived edge. But
+whoever renames a folder, or makes a note to which a link leads, does not mean to keep
+other notes. Rule: only the device that deleted the node repeats that, with the same
+time, so that a mark of a move stays valid. It repeats an erasure too, for the new path
+comes with the note's front matter.
 """
+
+from itertools import dropwhile
 
 from msgspec.structs import replace
 
+from crdt.graph.derived import is_derived
 from crdt.graph.erasure import MARKER
 from crdt.graph.origin import (
     Origin,
@@ -22,9 +26,10 @@ from crdt.graph.origin import (
     with_origin,
 )
 from crdt.graph.records import Node
-from crdt.graph.schema import fold_node, overridden_deletion, stamp_of
+from crdt.graph.schema import TOMBSTONE, fold_node, overridden_deletion, stamp_of
 from crdt.ids import NodeKey
 from crdt.index.adjacency import PRESENT
+from crdt.read_model.past.node_past import NodeChange, changes_of, first_edge_after
 from crdt.replica.commands.nodes import replace_node
 from crdt.replica.staging.write_batch import WriteBatch
 from crdt.store.devices import OWN_DEVICE
@@ -33,27 +38,51 @@ from crdt.store.settings import write_unchecked_key
 
 
 def note_revival(batch: WriteBatch, before: Node | None, after: Node) -> None:
-    """Queue a node for a repair if a remote rename of its folder has revived it."""
+    """Queue a node for a repair if a folder's rename or an edge has revived it."""
     if before is None or before.deleted_ms is None or after.deleted_ms is not None:
         return
     is_followed = has_only_followed(before.metadata, after.metadata)
-    if is_erased(before) or (is_followed and not is_marked(before)):
+    is_unedited = is_followed or before.version == after.version
+    if is_erased(before) or (is_unedited and not is_marked(before)):
         write_unchecked_key(batch.connection, after.key, is_unchecked=True)
 
 
 def delete_again(batch: WriteBatch, key: NodeKey) -> None:
-    """Stage a node's deletion if only renamed folders have overridden this device's."""
+    """Stage a node's deletion if only renamed folders and derived edges have overridden
+    this device's.
+    """
     number = batch.index.keys.number(key)
     node = batch.node(number)
     if node is None or node.deleted_ms is not None:
         return
-    deleted = _as_deleted_here(batch, number, node)
-    if deleted is None or not has_only_followed(deleted.metadata, node.metadata):
+    deleted, entries = _as_deleted_here(batch, number, node), batch.node_entries(key)
+    if deleted is None:
         return
-    written = batch.written(number) + len(batch.index.edges.outgoing(number))
-    time_ms = overridden_deletion(batch.node_entries(key), deleted, written)
+    tombstones = (stamp_of(e) for s, e in entries.items() if s.startswith(TOMBSTONE))
+    versions = {version for _, version in filter(None, tombstones)}
+    is_same = node.version in versions and deleted.metadata == node.metadata
+    if not (is_same or has_only_followed(deleted.metadata, node.metadata)):
+        return
+    written = batch.written(number) + _counted_edges(batch, number)
+    time_ms = overridden_deletion(entries, deleted, written)
     if time_ms is not None:
         replace_node(batch, number, node, deleted_ms=time_ms)
+
+
+def _counted_edges(batch: WriteBatch, number: int) -> int:
+    """Count a node's edges, without those that were derived after its last deletion."""
+    changes = changes_of(batch.connection, number)
+    was_trashed = dropwhile(lambda e: not _was_in_trash(e), changes)
+    visible = (e for e in was_trashed if e.before.fields and not _was_in_trash(e))
+    deletion = next(visible, None)
+    first = deletion and first_edge_after(batch.connection, deletion.step)
+    edges = batch.index.edges.outgoing(number)
+    later = (batch.edge(each) for each in edges if first and each >= first)
+    return len(edges) - sum(map(is_derived, filter(None, later)))
+
+
+def _was_in_trash(change: NodeChange) -> bool:
+    return change.before.fields is not None and change.before.fields.is_deleted
 
 
 def must_erase_again(batch: WriteBatch, key: NodeKey) -> bool:

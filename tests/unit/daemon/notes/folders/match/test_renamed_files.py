@@ -316,6 +316,25 @@ def test_renaming_a_folder_brings_no_deleted_file_back(barn, name, is_read_first
     assert laptop.read().keys() == left == phone.read().keys()
 
 
+@pytest.mark.parametrize("edit", ["", "More.\n"])
+def test_a_new_link_target_brings_no_deleted_note_back(barn, edit):
+    """The other device gives the note an edge. An edit still wins."""
+    laptop, phone = barn
+    laptop.write("Plan.md", "See [[Loft]].\n")
+    exchange(*barn)
+    (laptop.folder / "Plan.md").unlink()
+    laptop.settle()
+    phone.write("Up/Loft.md", "Dry.\n")
+    if edit:
+        phone.write("Plan.md", f"See [[Loft]].\n{edit}")
+    phone.settle()
+    assert phone.replica.index.sources("Up/Loft")
+
+    exchange(*barn)
+
+    assert [("Plan.md" in each.read()) for each in barn] == [bool(edit)] * 2
+
+
 def erase(one: Mirrored, item: str) -> None:
     """Erase a file's node, and scrub the store."""
     key = one.replica.read_store(lambda store: item_key(store, "notes", item))
