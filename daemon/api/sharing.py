@@ -122,7 +122,9 @@ async def post_unshare(call: Call, body: UnshareContent) -> web.Response:
         _SETTLE_SECONDS,
         lambda: any(e.space == space for e in person.pending_unshares()),
     )
-    if sharing.space_at(person, folder) is not None:
+    async with coordinator.changing():  # a large folder may still be changing hands
+        is_shared = sharing.space_at(person, folder) is not None
+    if is_shared:
         raise ProblemError(HTTPStatus.SERVICE_UNAVAILABLE, _STILL_SHARED)
     await sharing.await_scans([person.personal])
     is_personal = vault_around(person.personal, folder) is not None

@@ -65,7 +65,7 @@ def test_the_vault_is_compared_only_with_syncthing(tmp_path, monkeypatch):
         steps = "first reading", "first sync", "replace", "rename", "save", "rest"
         steps += ("append",)
         names = "CPU", "written", "time", "memory", "peak memory"
-        names += "sent for one", "kept in a home"
+        names += "sent for one", "kept in a home", "written with the upkeep"
         values = ours if program is Fractality else {"rest, CPU": 0}
         for case in map(", ".join, product(steps, names)):
             yield Figure(case, 7, "s", values.get(case, 2))
