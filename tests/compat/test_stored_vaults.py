@@ -29,6 +29,8 @@ from tests.support.daemons.households import role_in, wait_node
 from tests.support.daemons.spaces import in_space, listed, wait_equal
 from tests.system.test_notes_folders import read as read_folder
 
+TEA_OF = {"black": "desk", "white": "tablet"}
+
 
 @pytest.fixture(params=oldest_in_ci(RELEASE_0_7))
 def kept(request, tmp_path):
@@ -76,6 +78,11 @@ def test_a_vault_is_written_again_and_its_conflicts_are_settled(kept, desk, tmp_
         if desk.home.name == "new" and each["original"] == "plan":
             # Only the device that changed a property knows when, and this is a new one.
             each.get("first_author", {}).pop("time", None)
+        if each["original"] == "tea.png" and "first_author" in each:
+            # The release did not say which device had written a picture.
+            for side, path in (("first", "tea.png"), ("second", each["path"])):
+                del each[f"{side}_author"]["device"]
+                each[f"{side}_author"]["name"] = TEA_OF[files[path]]
     assert like(conflicts(desk), then) == then
     move_vault(desk, root)
     wait_until(lambda: read_folder(root) == files and (root / EMPTY_FOLDER).is_dir())
