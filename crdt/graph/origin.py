@@ -219,7 +219,7 @@ def as_displaced(item: str) -> Metadata:
 
 
 def is_displaced(metadata: Metadata) -> bool:
-    """Whether a node has its path only because another one has the former."""
+    """Whether a node has its path only because another node has its former path."""
     return metadata.get(_DISPLACED) == item_tag(item_in(metadata) or "")
 
 

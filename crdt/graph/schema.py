@@ -15,6 +15,7 @@ Map `n`, per node:   KEY 0x1F @CLIENT    base, one per creating device, never ch
                      KEY 0x1F !HASH      tombstone: one for each deletion
                      KEY 0x1F !          says that it was restored
                      KEY 0x1F b.DEVICE   when a device changed the body
+                     KEY 0x1F v          the time and version of dropped overlays
 Map `e`, per edge:   SOURCE 0x1F eID [0x1F w | m.NAME | r.HASH.NAME | !HASH | !]
 
 A base is [created ms, ...fields]. All other entries, the overlays, are [ms, version,
@@ -213,8 +214,8 @@ def body_stamp(
 ) -> Entries:
     """Return the entry that says that the body of a node was changed, and by whom.
 
-    It has the time and version of the node after the change. `saved_ms` is when a file
-    was saved that was read only later.
+    It has the time and version of the node after the change. `saved_ms` is when the
+    note's file was saved, if the daemon read it only later.
     """
     stamp = node.updated_ms, node.version, *([saved_ms] if saved_ms else ())
     return {_body_suffix(device): _encode(stamp).decode()}

@@ -82,7 +82,7 @@ def is_bare_tag(node: Node) -> bool:
 
 
 def is_former_tag(node: Node) -> bool:
-    """Whether a node is a bare tag that no note has. It leaves the shards wholly."""
+    """Whether a node is a bare tag that no note has. An invitation deletes it."""
     return is_bare_tag(node) and is_unused(node)
 
 

@@ -74,9 +74,10 @@ def _changes_of_values(
 
 
 def _file_writer(connection: apsw.Connection, original: Node, side: Node) -> int | None:
-    """Return the device that first stored the file of one side of an attachment.
+    """Return the device that first stored the file of `side`, which is the attachment
+    `original` or its conflict copy.
 
-    A version that the original never had here was made into a copy by its own device.
+    If the original never had that file here, the copy's maker has written it.
     """
     if not (wanted := _file_hash(side.metadata) if side.type == "file" else b""):
         return None

@@ -20,10 +20,11 @@ def stored_changes(
     deleted: Sequence[EntryKey],
     new_mask: NewMask | None,
 ) -> tuple[list[Entry], list[EntryKey]]:
-    """Return what to set and to delete in the maps `stored`.
+    """Return the Yjs entries to set, and the Yjs keys to delete, so that a shard gets
+    `entries` and loses `deleted`. `stored` are the shard's Yjs maps.
 
-    An entry keeps its place. With `new_mask`, a new one is masked if it spells a name,
-    or if it is an overlay of a masked edge. All shadowed entries are deleted.
+    An existing entry keeps its Yjs key. With `new_mask`, a new entry is masked if it
+    spells a name, or is an overlay of a masked edge. Shadowed entries are deleted too.
     """
     places = {
         (name, key): found

@@ -137,7 +137,10 @@ class Shards:
         client_id: int,
         new_mask: NewMask | None = None,
     ) -> None:
-        """Read the summary of each shard; load none. A shared space has `new_mask`."""
+        """Read the summary of each shard; load none.
+
+        `new_mask` returns a random Yjs key; only a shared space masks its entries.
+        """
         self._new_mask = new_mask
         self._connection = connection
         self._client_id = client_id

@@ -116,7 +116,9 @@ class ShardDocument(_SavedDocument["pycrdt.Map[str]"]):
         return any(len(unmasked(each)) < len(each) for each in self.stored().values())
 
     def own_keys(self, stored: Iterable[tuple[str, str]]) -> set[tuple[str, str]]:
-        """Return (map, own key) of stored entries, but for deleted masked ones."""
+        """Turn (map name, Yjs key) pairs into (map name, own key), omitting masks whose
+        entries are deleted.
+        """
         return {
             (name, own_key(key, self._maps[name][key]) if is_mask(key) else key)
             for name, key in stored

@@ -15,7 +15,7 @@ _MARK: Final = "\x1e"
 
 
 def new_mask(client: int, nonce: bytes) -> str:
-    """Return a mask. As in Yjs, that of the higher client id wins."""
+    """Return a new mask. As in Yjs, the mask of the higher client id wins."""
     return f"{_MARK}{client:014x}{nonce.hex()}"
 
 
@@ -43,7 +43,7 @@ def unmasked(stored: dict[str, str]) -> dict[str, str]:
 
 
 def stored_keys(stored: Mapping[str, str]) -> dict[str, list[str]]:
-    """Return where each entry is stored: first the shadowed places, last the winner."""
+    """Return the Yjs keys of each entry, by its own key. The last one wins."""
     found = defaultdict[str, list[str]](list)
     for place in sorted(stored, key=lambda each: (not is_mask(each), each)):
         found[own_key(place, stored[place])].append(place)

@@ -44,9 +44,9 @@ def put_body(
     is_stale: bool = False,
     saved_ms: int = 0,
 ) -> Outcome:
-    """Stage a whole text, merged with what changed since its base.
+    """Stage a node's new body, merged with the edits that its writer has not read.
 
-    `saved_ms` is when its file was saved, if that was not just now.
+    `saved_ms` is when the note's file was saved; 0 means just now.
     """
     limits.check_body(command.text)
     number, node = visible_node(batch, command.key)

@@ -48,8 +48,8 @@ def note_revival(batch: WriteBatch, before: Node | None, after: Node) -> None:
 
 
 def delete_again(batch: WriteBatch, key: NodeKey) -> None:
-    """Stage a node's deletion if only renamed folders and derived edges have overridden
-    this device's.
+    """Move a node to the trash again if this device had deleted it, and only renamed
+    folders or derived edges have brought it back.
     """
     number = batch.index.keys.number(key)
     node = batch.node(number)
@@ -70,7 +70,9 @@ def delete_again(batch: WriteBatch, key: NodeKey) -> None:
 
 
 def _counted_edges(batch: WriteBatch, number: int) -> int:
-    """Count a node's edges, without those that were derived after its last deletion."""
+    """Count the outgoing edges that a node's tombstone must cover: all but those that
+    were derived from its links after the node was last moved to the trash.
+    """
     changes = changes_of(batch.connection, number)
     was_trashed = dropwhile(lambda e: not _was_in_trash(e), changes)
     visible = (e for e in was_trashed if e.before.fields and not _was_in_trash(e))

@@ -253,7 +253,10 @@ class Wikilinks(RunningPart):
         if self._linker is not None and self._linker.newcomers:
             keys = await self._attempt(_take_newcomers)
             if keys and self.on_newcomers is not None:
-                await self.on_newcomers(keys)
+                try:
+                    await self.on_newcomers(keys)
+                except Exception as error:  # noqa: BLE001  # edges must still follow
+                    logger.warning("could not update links: %s", logged(error))
 
     async def _attempt[Result](
         self, work: Callable[[LinkRequest], Result], scope: NodeScope = EVERYTHING

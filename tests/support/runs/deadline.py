@@ -1,6 +1,6 @@
 """A pytest plugin: tests that would begin after `--deadline` are skipped, and counted.
 
-CI has a time limit, and its machines differ threefold in speed. A run that is killed at
+CI has a time limit, and its machines differ much in speed. A run that is killed at
 that limit reports nothing, not even its failures.
 """
 

@@ -33,6 +33,19 @@ def _readable(house, one, space, copied=()):
     return b"\n".join(values).decode("latin1")
 
 
+def _use_names_once(house, one):
+    """Let a shared note have a tag and a property for a while; return their names."""
+    names = tag, field = house.new_name("formertag"), house.new_name("formerfield")
+    files = one.files()
+    path = min(at for at in files if folder_of(at) == "box1" and at.endswith(".md"))
+    marked = files[path].replace("---\n", f"---\n{field}: 1\ntags: [{tag}]\n", 1)
+    for text in (marked, files[path]):
+        with house.editing(one):
+            house.save(one, path, text)
+        house.rest()
+    return names
+
+
 @step(0)
 def invite_nobody(house, one, _dice):
     """An invitation takes the trash out of the spaces, and nobody comes."""
@@ -48,6 +61,7 @@ def welcome_reader(house, one, _dice):
     one, space = house.named("ada0"), house.spaces["box1"]
     if house.space_of(one, "box1") is None:
         return
+    former = _use_names_once(house, one)
     cleo = Computer(house.folder, house.new_name("cleo"), house.daemon_class, 0)
     cleo.initialise()
     cleo.turn_on()
@@ -61,6 +75,7 @@ def welcome_reader(house, one, _dice):
     found = _readable(house, cleo, space, copied)
     past = {*DOSE.findall(found)} - {*DOSE.findall(present)}
     past |= {*_FILE_NAME.findall(found)} - {*_FILE_NAME.findall(str([*files]))}
+    past |= {each for each in former if each in found}
     nodes = in_space(cleo.daemon, space).get("/v1/nodes", limit=1000)["items"]
     past |= {e["key"] for e in nodes if e["type"] == "note" and "note" in e["key"]}
     require(not past, "past: a new member has it", sorted(past))
