@@ -92,7 +92,9 @@ def install_wheels(target: Target, folder: Path, *arguments: str | Path) -> None
 def compile_bytecode(folder: Path) -> None:
     """Compile modules so that their bytecode is valid at any path and file time."""
     run(
-        *(_INTERPRETER, "-I", "-B", "-m", "compileall", "-q", "-f", "--workers=0"),
+        # Tracebacks keep their lines, and lose the marks below them. That saves 3 MB.
+        *("env", "--ignore-environment", "PYTHONNODEBUGRANGES=1", _INTERPRETER),
+        *("-s", "-P", "-B", "-m", "compileall", "-q", "-f", "--workers=0"),
         *("--invalidation-mode=unchecked-hash", "-s", folder, folder),
     )
 
@@ -145,6 +147,8 @@ def _build(target: Target) -> None:
     for pattern in _lines(SOURCES / "unused.txt"):
         remove(prefix, pattern.format(stdlib=target.stdlib, site=target.site_packages))
     compile_bytecode(prefix / target.stdlib)
+    # Licence texts and time zones come in several copies.
+    run("hardlink", "--quiet", "--ignore-time", prefix)
 
 
 def _write_conda_urls(target: Target) -> Path:

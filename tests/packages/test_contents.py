@@ -73,6 +73,25 @@ def test_the_bytecode_is_valid_after_unpacking(unpacked):
     assert set(loaded) == {"pyc"}
 
 
+def test_the_trimmed_libraries_serve_the_program(unpacked):
+    """Every module of the daemon can be imported, and typos are found natively."""
+    script = """if True:
+        import daemon, importlib, inspect, pkgutil
+        from rapidfuzz.distance import OSA
+        for each in pkgutil.walk_packages(daemon.__path__, "daemon."):
+            try:
+                importlib.import_module(each.name)
+            except ImportError as error:
+                print(error.name)
+        print(inspect.isfunction(OSA.distance))
+    """
+
+    *missing, is_python = run(unpacked / "python", "-c", script).split()
+
+    assert not [e for e in missing if e.startswith(("apsw", "numpy", "rapidfuzz"))]
+    assert is_python == "False"
+
+
 def test_the_users_python_settings_are_ignored(unpacked, tmp_path):
     """That also holds for a child that is started as `sys.executable`."""
     user_site = tmp_path / ".local" / LINUX.site_packages
