@@ -39,6 +39,11 @@ def test_the_reference_has_every_command():
     assert "fractality relay run" in headings
 
 
+def test_the_option_for_help_is_listed_once():
+    """The overview has it, and no command repeats it."""
+    assert command_reference().count("-h, --help") == 1
+
+
 def test_every_command_and_option_has_help():
     """Only hidden options may lack a description."""
     undescribed = [path for path, command in commands() if not command.help]
