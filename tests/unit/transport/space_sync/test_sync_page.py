@@ -38,12 +38,18 @@ def section(title: str) -> str:
 def test_the_state_table_is_the_code() -> None:
     """The page lists the transitions that the code allows, no more, no less."""
     rows = re.findall(
-        r"^\| (\w+) \| (\w+) \| (\w+) \|$",
+        r"^\| ([\w, ]+) \| ([A-Z, ]+) \| (\w+) \|$",
         section("States"),
         re.MULTILINE,
     )
+    listed = [
+        (state, cue, state if after == "unchanged" else after)
+        for cues, states, after in rows
+        for state in states.split(", ")
+        for cue in cues.split(", ")
+    ]
 
-    assert sorted(row for row in rows if row[0] != "state") == sorted(
+    assert sorted(listed) == sorted(
         (
             before.name,
             cue.name if isinstance(cue, Trigger) else cue.__name__,
