@@ -1,6 +1,7 @@
 """The app of a phone in Chromium, while its computer is off."""
 
 import json
+import re
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -24,6 +25,8 @@ pytestmark = pytest.mark.quick_row
 FILES = {
     "Trip.md": "---\nstate: open\nplace: lake\n---\nPack the [[Tent]]. #summer\n",
     "Yard/Shed/Roof.md": "Tiles. #house/roof\n",
+    "Yard/Axe.md": "Sharp.\n",
+    "Yard/Saw.md": "Rusty.\n",
     "family/Tent.md": "Poles and pegs, for the [[Trip]]. #summer\n",
     "Templates/Day.md": "---\nmood: calm\n---\n## Log\n",
     ".obsidian/daily-notes.json": json.dumps(
@@ -90,6 +93,28 @@ def change_properties(phone: Phone) -> None:
     keep_picture(page, "offline-property")
 
 
+def choose(phone: Phone, words: str, action: str) -> None:
+    """Find a note, and choose an action in its menu."""
+    phone.read(words)
+    phone.page.get_by_role("button", name="Actions", exact=True).click()
+    phone.page.get_by_role("menuitem", name=action).click()
+
+
+def arrange(phone: Phone) -> None:
+    """Pin one note, move one, delete two, and undo the deletion of another."""
+    page = phone.page
+    choose(phone, "Poles", "Pin")
+    choose(phone, "Tiles", "Move to")
+    page.get_by_role("option", name="vault/Yard", exact=True).click()
+    expect(page.get_by_role("dialog")).to_have_count(0)
+    choose(phone, "Pack", "Delete")
+    page.get_by_role("button", name="Undo").click()
+    expect(text_in(phone)).to_contain_text("Pack the")
+    for words in ("Rusty", "Sharp"):
+        choose(phone, words, "Delete")
+        expect(page.get_by_role("button", name="Undo")).to_be_visible()
+
+
 def open_today(phone: Phone) -> None:
     sidebar_of(phone).get_by_role("button", name="Today").click()
     expect(text_in(phone)).to_contain_text("Log")
@@ -97,7 +122,10 @@ def open_today(phone: Phone) -> None:
 
 
 def test_a_day_without_the_computer(home: PhoneHome) -> None:
-    """Folders, tags, links between spaces, Today, a property and photos last."""
+    """Folders, tags, links between spaces, Today and every change last.
+
+    The deletion of a note that was edited meanwhile is skipped, and the phone says so.
+    """
     desk, vault = home.desk, vault_of(home)
     phone = home.paired_phone()
     desk.command("phone", "allow", "family")
@@ -115,6 +143,7 @@ def test_a_day_without_the_computer(home: PhoneHome) -> None:
     keep_picture(phone.page, "offline-photo")
     browse(phone)
     change_properties(phone)
+    arrange(phone)
     open_today(phone)
     phone.page.keyboard.type("Rain on the [[Roo")
     phone.page.get_by_role("option", name="Roof").click()
@@ -138,9 +167,22 @@ def test_a_day_without_the_computer(home: PhoneHome) -> None:
     keep_picture(page, "offline-map")
     open_address(page, f"{phone.app}#/tag/weather")
     expect(page.locator(".tree-tagged a")).to_have_count(1)
-    desk.start()
-    phone.wait_until_it_says("Everything you wrote here is synced to your computer.")
+    sync_after_an_edit(home, phone, vault)
     check_files(vault)
+
+
+def sync_after_an_edit(home: PhoneHome, phone: Phone, vault: Path) -> None:
+    sidebar = sidebar_of(phone)
+    sidebar.get_by_role("button", name="Yard").first.click()
+    links = sidebar.get_by_role("link", name=re.compile("Tent|Roof|Axe|Saw"))
+    expect(links).to_have_text(["Tent", "Roof"])  # the first is pinned
+    keep_picture(phone.page, "offline-arranged")
+    phone.close()
+    (vault / "Yard/Axe.md").write_text("Sharp, and oiled.\n")
+    home.desk.start()
+    wait_until(lambda: "oiled" in home.text("Yard/Axe"))
+    expect(phone.open().get_by_text("“Axe” was not deleted")).to_be_visible()
+    phone.wait_until_it_says("Everything you wrote here is synced to your computer.")
 
 
 def check_files(vault: Path) -> None:
@@ -157,6 +199,7 @@ def check_files(vault: Path) -> None:
         == FILES["Templates/Day.md"] + "Rain on the [[Roof]] #weather"
     )
     assert text("Buy.md") == "rope"
+    assert {each.stem for each in vault.glob("Yard/*.md")} == {"Axe", "Roof"}
     embeds = {f"![[{each.name}]]\n" for each in vault.glob("*.png")}
     assert {text("The weir.md"), text("The lake.md")} == embeds
 

@@ -540,7 +540,7 @@ def test_away_it_uses_the_relay_also_while_the_daemon_is_off(home: PhoneHome) ->
     phone.capture("While the desk sleeps")
     phone.take_photo("The wheel", picture)
     phone.wait_stored("outbox", are_left)
-    phone.wait_until_it_says("2 notes are only on this phone.")
+    phone.wait_until_it_says("2 changes are only on this phone.")
     phone.kill()
     assert (
         sql(
@@ -563,7 +563,7 @@ def test_away_it_uses_the_relay_also_while_the_daemon_is_off(home: PhoneHome) ->
     phone.go_to(home.lab.home)
     expect(phone.page.get_by_role("main")).to_contain_text("This phone was signed out")
     expect(phone.page.get_by_role("main")).to_contain_text(
-        "1 note is only on this phone"
+        "1 change is only on this phone"
     )
     assert "After the end" not in home.labels()
 

@@ -99,6 +99,31 @@ async def test_a_phone_that_pairs_again_keeps_its_row_and_its_spaces(daemon, pho
     assert [x["spaces"] for x in daemon.api.get("/v1/sessions")["items"]] == [[]]
 
 
+async def test_no_arrangement_takes_a_note_into_a_shared_space(daemon, phone, folder):
+    """Meanwhile, the target of a move was shared, and a shared note was taken out."""
+    api, vault, command = daemon.api, folder / "vault", CommandLine(daemon.home).run
+    (vault / "Trips").mkdir(parents=True)
+    (vault / "Diary.md").write_text("Private\n")
+    (vault / "Trips/Gift.md").write_text("A surprise\n")
+    command("folder", "add", str(vault))
+    command("space", "share", str(vault / "Trips"), "--as", "Ada", "--yes")
+    allow(daemon, "Trips")
+    space = api.get("/v1/sessions")["items"][0]["spaces"][0]
+    shared = in_space(daemon, space)
+    (gift,) = shared.get("/v1/nodes", type="note")["items"]
+    body = {"to": api.get("/v1/spaces")["items"][0]["id"]}
+    assert shared.request("POST", node_path(gift["key"], "/move"), body).status == 200
+
+    async with phone.linked() as link:
+        moving = phone.entry("move", "Diary", "Diary", folder="vault/Trips")
+        assert await bring(link, moving) == 1
+        undoing = phone.entry("restore", gift["key"], "Gift", space=space, is_first=1)
+        assert await bring(link, undoing, space) == 2
+
+    assert api.get(node_path("Diary"))["source"]["item"] == "Diary.md"
+    assert shared.get("/v1/nodes", type="note")["items"] == []
+
+
 async def test_an_edit_of_a_note_that_was_moved_meanwhile_is_reported(daemon, phone):
     """The members do not get what was written as personal, as between computers."""
     api, space = daemon.api, new_space(daemon, "camp")

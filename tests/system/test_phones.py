@@ -18,6 +18,7 @@ from daemon.access.phone_server.outbox import MAX_ENTRY_BYTES
 from daemon.access.phone_server.tunnel import MAX_REQUESTS
 from daemon.api.routes import ROUTES
 from tests.compat.programs import WITH_MODEL
+from tests.page.mind_maps import store
 from tests.support.daemons.daemons import (
     FAULT_IN_LOG,
     Api,
@@ -364,6 +365,87 @@ async def test_an_edit_outlives_what_the_desk_did_to_its_thought(
     )
     assert text_of(api, "unknown") == "Rye\nSalt\n"
     assert api.request("GET", node_path("renamed")).status == 404
+
+
+def place_of(api: Api, key: str) -> str | None:
+    """Return the path of a note in its source; None if there is no such note."""
+    answer = api.request("GET", node_path(key))
+    return answer.document["source"]["item"] if answer.status == 200 else None
+
+
+async def test_moves_and_pins_follow_what_the_desk_did(
+    api: Api, phone: ScriptedPhone, link: ScriptedLink
+) -> None:
+    """A taken name is numbered, links follow, and a deleted note stays deleted."""
+    files = {"Ox.md": "", "Pen/Ox.md": "", "Yak.md": "", "Herd.md": "[[Ox]]"}
+    imported(api, zipped(files), file="farm")
+    api.request("DELETE", node_path("Yak"))
+    moving = phone.entry("move", "Ox", "Ox", folder="farm/Pen")
+
+    taken = await hand_in(
+        link,
+        moving,
+        phone.entry("move", "Yak", "Yak", folder="farm/Pen"),
+        phone.entry("pin", "Yak", "Yak", value=True),
+        phone.entry("pin", "Ox", "Ox", value=True),
+        phone.entry("folder", "a", "Fold", path="farm/Pen", folder="farm/Fold"),
+        phone.entry("folder", "b", "Hay", folder="farm/Hay"),
+        phone.entry("thought", "kid-a1", "Kid"),
+        phone.entry("move", "kid-a1", "Kid", folder="farm/Fold", name="Kid"),
+        moving,
+    )
+
+    assert taken == [*range(1, 9), 8]
+    places = [place_of(api, each) for each in ("Ox", "Yak", "kid-a1")]
+    assert places == ["Fold/Ox 1.md", None, "Fold/Kid.md"]
+    assert text_of(api, "Herd") == "[[Ox 1]]"
+    assert [each["key"] for each in api.get("/v1/pins")["items"]] == ["Ox"]
+    assert "farm/Hay" in api.get("/v1/tree/folders")["items"]
+
+
+async def test_a_deletion_spares_what_the_phone_has_not_seen(
+    api: Api, phone: ScriptedPhone, link: ScriptedLink
+) -> None:
+    """That is a text, a property, the label of a note without a file, or a topic."""
+    text = "---\nripe: [yes]\n---\nRed\n"
+    imported(
+        api, zipped({f"{x}.md": text for x in ("Fig", "Lime", "Plum")}), file="sun"
+    )
+    known = {"read": "Red\n", "before": api.get(node_path("Fig"))["metadata"]}
+    api.request("PUT", node_path("Lime", "/body"), content=b"Green\n")
+    api.request("PATCH", node_path("Plum"), {"metadata": {"sold": True}})
+    api.put_node("pear", "Pear trees")
+    store(api, "orchard", "Orchard\n  Wall\n")
+
+    await hand_in(
+        link,
+        *(phone.entry("delete", x, x, **known) for x in ("Fig", "Lime", "Plum")),
+        phone.entry("delete", "pear", "Pear"),
+        phone.entry("delete", "orchard", "Orchard", seen=1),
+    )
+
+    keys = ("Fig", "Lime", "Plum", "pear", "orchard")
+    assert [x for x in keys if api.request("GET", node_path(x)).status != 200] == [
+        "Fig"
+    ]
+    await hand_in(link, phone.entry("delete", "orchard", "Orchard", seen=2**50))
+    assert api.request("GET", node_path("orchard")).status == 404
+
+
+@pytest.mark.parametrize("kind", ["restore", "text"])
+async def test_a_note_that_a_phone_brings_back_leaves_a_namesake_its_name(
+    api: Api, phone: ScriptedPhone, link: ScriptedLink, kind: str
+) -> None:
+    """The desk has made that one meanwhile, and a link leads to it."""
+    imported(api, zipped({f"{kind} list.md": "Old", f"{kind} start.md": ""}), file=kind)
+    api.request("DELETE", node_path(f"{kind} list"))
+    new = {"folder": kind, "name": f"{kind} list"}
+    key = api.request("POST", "/v1/tree/notes", new).document["key"]
+
+    await hand_in(link, phone.entry(kind, f"{kind} list", "", read="Old", text="Older"))
+
+    assert place_of(api, key) == f"{kind} list.md"
+    assert place_of(api, f"{kind} list") == f"{kind} list 1.md"
 
 
 async def test_no_text_is_lost_to_a_limit(

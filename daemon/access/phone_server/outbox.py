@@ -46,11 +46,17 @@ MAX_ENTRY_BYTES: Final = 33 * 1024 * 1024
 _HEAD: Final = SIGNATURE_BYTES + 4
 _SHORT_LABEL: Final = 120
 
+ArrangementKind = Literal["move", "delete", "restore", "pin", "folder"]
+"""The kinds of entry that have no content, so that the daemon may skip them."""
+
 
 class OutboxEntry(msgspec.Struct, frozen=True):
-    """A new note, or a change to a note's text, label, properties or attachments."""
+    """A new note, or a change to a note or a folder."""
 
-    kind: Literal["thought", "daily", "text", "label", "property", "file"]
+    kind: (
+        Literal["thought", "daily", "text", "label", "property", "file"]
+        | ArrangementKind
+    )
     number: Annotated[int, msgspec.Meta(ge=1)]
     time: Annotated[int, msgspec.Meta(ge=0)]
     """When it was made, by the clock of the phone, in milliseconds since 1970."""
@@ -61,17 +67,23 @@ class OutboxEntry(msgspec.Struct, frozen=True):
     gone to another daemon.
     """
     read: str = ""
-    """The note's text before the phone's edit: the base for merging `text`."""
+    """The note's text before the phone's edit or deletion: the base for a merge."""
     text: str = ""
     name: Annotated[str, msgspec.Meta(max_length=255)] = ""
-    """The attached file's name. In a `label` entry: the new name of the node's file."""
+    """The attached file's name, or the new name of the node's file."""
     type: str = ""
     """The media type of the attached file."""
     property: str = ""
     """The name of a property, which the phone changed from `before` to `value`."""
     before: Any = None
+    """In a `delete` entry: all properties of the note."""
     value: Any = None
-    """None removes the property."""
+    """None removes the property. In a `pin` entry: whether the note is pinned."""
+    folder: str = ""
+    """The folder that a note moves to, or the new path of the folder at `path`."""
+    path: str = ""
+    seen: int = 0
+    """When the phone last had all changes, in milliseconds since 1970."""
     day: date | None = None
     """The day of a daily note. With its `name`, `text` is the filled template."""
     space: Annotated[str, msgspec.Meta(pattern="^[a-z2-7]{0,64}$")] = ""
@@ -81,15 +93,13 @@ class OutboxEntry(msgspec.Struct, frozen=True):
 
 
 class TakenEntry(msgspec.Struct, frozen=True):
-    """The node that an outbox entry changed, and the id of its undo step."""
+    """The node that an outbox entry changed."""
 
     key: NodeKey
-    request: bytes
-    """The id of the changes that are undone together."""
     former: Node | None
     """The node before the change."""
-    is_new_day: bool = False
-    """Whether the change has made a daily note."""
+    is_newcomer: bool = False
+    """Whether the change has made a daily note, or restored a note."""
 
 
 def read_entry(
@@ -118,6 +128,27 @@ def _head(signed: bytes) -> tuple[OutboxEntry, int]:
     return read_content(signed[_HEAD:end], OutboxEntry), end
 
 
+def is_next(replica: Replica, phone: Phone, entry: OutboxEntry) -> bool:
+    """Whether an entry follows the last one that the space has taken from a phone."""
+    taken = replica.read_store(partial(read_taken, phone=phone))
+    follows = entry.is_first or taken == (entry.after or entry.number - 1)
+    return bool(follows) and entry.number > taken
+
+
+def undo_step(phone: Phone, entry: OutboxEntry) -> bytes:
+    """Return the id of an entry's changes, which are undone together."""
+    return sha256(f"{phone.id} {entry.number}".encode()).digest()[:16]
+
+
+def last_heir(replica: Replica, key: str) -> Node | None:
+    """Return the node with a key, or the one that it was renamed or merged to."""
+    node, passed = _node(replica, key), {key}
+    while node and node.deleted_ms and (heir := became(node)) and heir not in passed:
+        passed.add(heir)
+        node = _node(replica, heir)
+    return node
+
+
 def _target_note(
     replica: Replica, entry: OutboxEntry, now_ms: int
 ) -> tuple[str, list[Executable]]:
@@ -125,15 +156,12 @@ def _target_note(
 
     As between devices, an edit outlives a deletion that it did not know of.
     """
-    node, passed = _node(replica, entry.key), {entry.key}
+    node = _node(replica, entry.key)
     if entry.kind == "thought" and node is not None:
         # Another daemon of the person has applied the entry, or its key is in use.
         is_same = entry.time == node.created_ms or entry.label == node.label
         return (node.key, []) if is_same else _fallback_note(replica, entry, now_ms)
-    while node and node.deleted_ms and (heir := became(node)) and heir not in passed:
-        passed.add(heir)
-        node = _node(replica, heir)
-    if node is None:
+    if (node := last_heir(replica, entry.key)) is None:
         return entry.key, _new(entry.key, entry, now_ms)
     if node.deleted_ms is None:
         return node.key, []
@@ -157,11 +185,9 @@ def take_entry(
     `further` maps the note's key to the commands that attach the entry's file.
     `daily` returns the key of the note of the entry's day, and commands that create it.
     """
-    taken = replica.read_store(partial(read_taken, phone=phone))
-    is_next = entry.is_first or taken == (entry.after or entry.number - 1)
-    if entry.number <= taken or not is_next:
+    if not is_next(replica, phone, entry):
         return None
-    request = sha256(f"{phone.id} {entry.number}".encode()).digest()[:16]
+    request = undo_step(phone, entry)
     key, commands = _target_note(replica, entry, now_ms)
     former, creating = _node(replica, key), list[Executable]()
     if entry.kind == "daily" and (former is None or former.type in LINKED_TYPES):
@@ -186,7 +212,8 @@ def take_entry(
         if is_refused(done):  # the fallback note is full, too
             last = [PutBody(key, entry.text)] if entry.kind == "text" else []
             replica.apply(last, now_ms, request, lambda store, _: note(store))
-    return TakenEntry(NodeKey(key), request, former, bool(creating))
+    is_restored = former is not None and former.deleted_ms is not None
+    return TakenEntry(NodeKey(key), former, bool(creating) or is_restored)
 
 
 def _change(

@@ -82,6 +82,10 @@ class PhoneServer(MeshListener):
         """`port` is the port of the ICE-lite listener."""
         self.app: Final = app
         self.invitation = PhoneInvitation(b"", 0)
+        self.arranging: Final = asyncio.Lock()
+        """Held from the check of an entry's number until it is stored: the same entry
+        can come from a relay and from the phone at once.
+        """
         self._access, self._phones = access, access.phones
         self._mesh, self._own, self._clocks = mesh, own, clocks
         self._port, self._api_port = port, 0

@@ -5,7 +5,7 @@ from collections.abc import AsyncIterator, Iterator
 from datetime import UTC, datetime
 from functools import partial
 from http import HTTPStatus
-from typing import TYPE_CHECKING, Annotated, Final
+from typing import TYPE_CHECKING, Annotated, Final, get_args
 
 import msgspec
 from aiohttp import web
@@ -24,12 +24,15 @@ from daemon.access.phone_server.app_files import app_address, check_host, zipped
 from daemon.access.phone_server.invitation import PhoneInvitationState
 from daemon.access.phone_server.outbox import (
     MAX_ENTRY_BYTES,
+    ArrangementKind,
     OutboxEntry,
     TakenEntry,
     read_entry,
     take_entry,
+    undo_step,
 )
 from daemon.access.programs import NotGrantedError
+from daemon.api.access.phone_arranging import take_arrangement
 from daemon.api.files import key_of_file
 from daemon.api.graph.arranging import MoveContent, move_files
 from daemon.api.graph.daily_notes import creating_daily_note
@@ -237,6 +240,18 @@ async def post_outbox(call: Call) -> web.Response:
         entry, file = await asyncio.to_thread(read_entry, phone, signed, space)
     except PeerError as error:
         raise InvalidError("entry", decoder_message(error)) from None
+    if entry.kind in get_args(ArrangementKind):
+        await take_arrangement(call, phone, entry)
+    else:
+        await _take_content(call, phone, entry, file)
+    return json_response(OutboxDocument(await _taken(call)))
+
+
+async def _take_content(
+    call: Call, phone: Phone, entry: OutboxEntry, file: bytes
+) -> None:
+    """Apply an entry that writes a note, and derive the note's edges."""
+    service = call.service
     files = [await _file(call, entry, file)] if entry.kind == "file" else []
 
     def further(key: str) -> Iterator[Executable]:
@@ -245,28 +260,28 @@ async def post_outbox(call: Call) -> web.Response:
 
     day = entry.day or datetime.fromtimestamp(service.wall_ms() / 1000, UTC).date()
     daily = partial(creating_daily_note, call, day, entry.name, entry.text)
-    take = partial(take_entry, phone=phone, entry=entry, further=further, daily=daily)
-    taken = await service.owner.run(partial(take, now_ms=service.wall_ms()))
-    if taken is not None and entry.kind == "text":
-        await service.wikilinks.link_edited(taken.key, entry.read, placeholders=True)
-    elif taken is not None and entry.kind == "thought":
-        await service.wikilinks.link_new(
-            taken.key, entry.label, taken.request, placeholders=False
-        )
-    elif taken is not None and entry.kind == "daily":
-        await service.wikilinks.run(partial(_link_daily, taken), taken.request)
-    elif taken is not None and entry.kind == "property" and (former := taken.former):
-        await service.wikilinks.run(
-            lambda e: e.follow_properties(former), taken.request
-        )
-    elif taken is not None and entry.kind == "label" and entry.name:
-        await _rename_file(call, taken.key, entry.name)
-    return json_response(OutboxDocument(await _taken(call)))
 
+    def take(request: LinkRequest) -> TakenEntry | None:
+        replica, now_ms = request.linker.replica, request.now_ms
+        taken = take_entry(replica, phone, entry, further, now_ms, daily=daily)
+        if taken and taken.is_newcomer:
+            request.admit([taken.key])
+        return taken
 
-def _link_daily(taken: TakenEntry, request: LinkRequest) -> None:
-    request.admit([taken.key] if taken.is_new_day else ())
-    request.link_created(taken.key)
+    run, step = service.wikilinks.run, undo_step(phone, entry)
+    if (taken := await run(take, step)) is None:
+        return
+    key = taken.key
+    if entry.kind == "text":
+        await service.wikilinks.link_edited(key, entry.read, placeholders=True)
+    elif entry.kind == "thought":
+        await service.wikilinks.link_new(key, entry.label, step, placeholders=False)
+    elif entry.kind == "daily":
+        await run(lambda each: each.link_created(key), step)
+    elif entry.kind == "property" and (former := taken.former):
+        await run(lambda each: each.follow_properties(former), step)
+    elif entry.kind == "label" and entry.name:
+        await _rename_file(call, key, entry.name)
 
 
 async def _rename_file(call: Call, key: str, name: str) -> None:

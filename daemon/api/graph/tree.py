@@ -89,16 +89,21 @@ async def get_pins(call: Call) -> web.Response:
 @route("PUT /v1/pins/{key}", "Pin a node, on all devices", {204: None}, phones=True)
 async def put_pin(call: Call) -> web.Response:
     """Pin a node; it is not changed by that."""
+    await set_pin(call, call.path["key"], is_pinned=True)
+    return web.Response(status=HTTPStatus.NO_CONTENT)
+
+
+async def set_pin(call: Call, key: str, *, is_pinned: bool) -> None:
+    """Add or remove the pin of a node, or raise a `RefusedError`."""
     reader = call.service.reader
-    hashed, pinned = key_hash(reader.node(call.path["key"]).key), reader.pins().pinned
-    if hashed not in pinned:
-        change = encode_pin(hashed, call.service.wall_ms())
-        if len(pinned) >= MAX_PINS:
+    hashed, pinned = key_hash(reader.node(key).key), reader.pins().pinned
+    if is_pinned != (hashed in pinned):
+        change = encode_pin(hashed, call.service.wall_ms() if is_pinned else None)
+        if is_pinned and len(pinned) >= MAX_PINS:
             change |= _free_pin_slot(call, pinned)
         await call.service.owner.write(
             PutUnlisted(key=SHARED_STATE_KEY, metadata=change)
         )
-    return web.Response(status=HTTPStatus.NO_CONTENT)
 
 
 def _free_pin_slot(call: Call, pinned: Sequence[int]) -> Metadata:
@@ -120,11 +125,5 @@ def _free_pin_slot(call: Call, pinned: Sequence[int]) -> Metadata:
 async def delete_pin(call: Call) -> web.Response:
     """Remove the pin of a node, if it has one."""
     call.service.owner.check_writable()
-    reader = call.service.reader
-    hashed = key_hash(reader.node(call.path["key"]).key)
-    if hashed in reader.pins().pinned:
-        change = encode_pin(hashed, None)
-        await call.service.owner.write(
-            PutUnlisted(key=SHARED_STATE_KEY, metadata=change)
-        )
+    await set_pin(call, call.path["key"], is_pinned=False)
     return web.Response(status=HTTPStatus.NO_CONTENT)

@@ -1,6 +1,7 @@
 // Opens the dialogs about posts from any screen: the preview, and the question before a deletion.
 
-import { type Answer, ask } from "../api/client.ts";
+import { abilities } from "../api/abilities.ts";
+import { type Answer, ask, isReachable } from "../api/client.ts";
 import type { NotePreviewContent } from "../api/schema.ts";
 import type { SpaceId } from "../api/space.ts";
 import { arranging } from "./arranging.ts";
@@ -29,7 +30,8 @@ export async function findPosts(
   keys: string[],
   folders: string[] = [],
 ): Promise<PostsByCircle> {
-  const circles = space === null ? (await ask("GET /v1/circles", {})).items : [];
+  const isOffline = abilities.canWorkOffline && !isReachable.value; // then the posts stay
+  const circles = space === null && !isOffline ? (await ask("GET /v1/circles", {})).items : [];
   if (circles.length === 0) {
     return [];
   }

@@ -8,7 +8,7 @@ export interface Outbox {
     node: NodeRef & { label: string },
     to:
       | { read: string; text: string }
-      | { label: string; name?: string }
+      | { label: string }
       | { property: string; before: unknown; value: unknown },
   ): Promise<void>;
   /** Whether the daemon lacks something that was written here; with a node, of that one. */

@@ -14,8 +14,6 @@ import { texts } from "../texts/texts.ts";
 import { rename as renameFile } from "../tree/moves.ts";
 import { linkTexts } from "./texts.ts";
 
-const MOST_LETTERS = 255; // of a name in a phone's outbox
-
 type Named = Pick<VaultNode, "space" | "key" | "label" | "type" | "source">;
 
 /** Returns a function that renames a thought, and the question that it may ask. */
@@ -24,11 +22,11 @@ export function useRenaming(): [rename: (node: Named, label: string) => Promise<
   const rename = async (node: Named, label: string) => {
     const { space, key, type, source } = node;
     const hasFile = source && (type === "file" || fileNameOf(node) !== undefined);
-    if (abilities.outbox && !isReachable.value) {
-      return abilities.outbox.change(node, hasFile ? { label, name: [...label].slice(0, MOST_LETTERS).join("") } : { label });
-    }
     if (hasFile) {
       return renameFile({ space, key, path: `${source.name}/${source.item}` }, label);
+    }
+    if (abilities.outbox && !isReachable.value) {
+      return abilities.outbox.change(node, { label });
     }
     const body = { label, dry_run: true };
     const planned = await ask("POST /v1/nodes/{key}/relabel", { space, path: { key: node.key }, body });

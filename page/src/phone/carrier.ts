@@ -1,6 +1,7 @@
 // Carries the page's requests on a phone: into the outbox, over the link, or to what is kept.
 
 import type { SpaceId } from "../api/space.ts";
+import { arrangeOffline, undoAnswer } from "./arrangements.ts";
 import { dailyNote } from "./daily_notes.ts";
 import { addressIn, partsOfAddress } from "./in_space.ts";
 import { READ, WAITING_FILE, keep, madeNode } from "./kept.ts";
@@ -50,8 +51,12 @@ async function answerTo(named: string, request: RequestInit): Promise<Response> 
   if (method === "POST" && address === READ && link.value === null) {
     return (await readAnswer(space, JSON.parse(body as string))) ?? Promise.reject(broken());
   }
+  const undone = address === "/v1/undo" && undoAnswer(space, request);
+  if (undone) {
+    return undone;
+  }
   if (method !== "GET") {
-    return overLink(space, address, request);
+    return overLink(space, address, request).catch(whenAway(() => arrangeOffline(space, address, request)));
   }
   return key !== null && ["", "/body"].includes(part) ? readNote(space, address, request, key, part !== "") : read(space, address, request, key);
 }

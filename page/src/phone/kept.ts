@@ -4,14 +4,17 @@
 import { signal } from "@preact/signals";
 import type { IDBPTransaction } from "idb";
 import { paced } from "../api/pace.ts";
+import { parentOf } from "../actions/paths.ts";
 import type { EdgeDocument, ErasureTagDocument, NodeDocument } from "../api/schema.ts";
 import type { SpaceId } from "../api/space.ts";
 import { namesIn } from "../editor/property_values.ts";
-import { fileNameOf } from "../shell/reading.ts";
+import { tell } from "../shell/notice.tsx";
+import { fileNameOf, nameOf } from "../shell/reading.ts";
 import { addressIn, partsOfName, storedName } from "./in_space.ts";
 import type { Link } from "./link.ts";
 import { DURABLE, type Entry, type Note, type Stores, database } from "./storage.ts";
-import { tagsAfter } from "./stored_tree.ts";
+import { arranged, isArrangement, pathOf, tagsAfter } from "./stored_tree.ts";
+import { words } from "./texts.ts";
 import { localDay, whereabouts } from "../tree/whereabouts.ts";
 
 /** Of the size, notes may take this part; the land, pictures and other answers get the rest. */
@@ -23,6 +26,8 @@ const TAGS_PER_NOTE = 5;
 const ALIVE = 100;
 const PREPARED_MS = 600_000;
 export const COMING_DAYS = "/v1/phones/daily-notes";
+export const FOLDERS = "/v1/tree/folders";
+export const PINS = "/v1/pins";
 export const UNFILED = `/v1/tree?tree=unfiled&limit=${MOST_LISTED}`;
 /** Stands for the hash of a file that was added on the phone, with the number of its entry. */
 export const WAITING_FILE = "/v1/files/waiting-";
@@ -82,8 +87,12 @@ function withKey(note: Note, key: string): Note {
   return key === note.node.key ? note : { ...note, node: { ...note.node, key } };
 }
 
-/** Returns a note as it is after an entry. */
-export function after(note: Note | undefined, entry: Entry): Note {
+/** Returns the notes that an entry changes, as they are after it. */
+export function changedBy(notes: ReadonlyMap<string, Note>, entry: Entry): Note[] {
+  return isArrangement(entry) ? arranged(notes, entry) : [after(notes.get(entry.key), entry)];
+}
+
+function after(note: Note | undefined, entry: Entry): Note {
   const { kind, key, label, name, time, text, shown } = entry;
   const at = new Date(time).toISOString();
   const begun = shown && { metadata: shown.metadata, ...(shown.source && { source: shown.source }), type: "note" };
@@ -97,6 +106,7 @@ export function after(note: Note | undefined, entry: Entry): Note {
     node: { ...node, ...(kind === "label" && renamed), updated_at: at, body: node.body || Boolean(written) },
     tags: tagsAfter(note?.tags ?? [], ...taggedParts(entry)),
     rank: time,
+    isDeleted: false,
   };
 }
 
@@ -140,7 +150,10 @@ export function madeNode(key: string, label: string, at: string): NodeDocument {
 export async function noteTaken(entry: Entry): Promise<void> {
   const space = entry.space ?? null;
   await (entry.file && keepSentFile(space, entry).catch(() => undefined)); // a full phone keeps fewer pictures
-  return put(space, { ...after((await keptNotes(space)).get(entry.key), entry), textOf: "" });
+  const unsure = isArrangement(entry) ? { arrangedAt: Date.now() } : { textOf: "" };
+  for (const note of changedBy(await keptNotes(space), entry)) {
+    await put(space, { ...note, ...unsure });
+  }
 }
 
 /** Keeps the answer to a GET. `key` is that of a node, if it is this node or its text. */
@@ -150,7 +163,7 @@ export async function keep(space: SpaceId, address: string, response: Response, 
     const answer = { address: storedName(space, address), body: await response.blob(), time: Date.now() };
     await whilePaired((transaction) => transaction.objectStore("answers").put(answer));
   } else if (!/^\/v1\/nodes\/[^/]+\/body$/.test(address)) {
-    await put(space, { ...note, node: await response.json(), rank: Date.now() });
+    await put(space, { ...note, node: await response.json(), rank: Date.now(), isDeleted: false });
   } else if (note) {
     await put(space, { ...note, text: await response.text(), textOf: "" });
   }
@@ -176,13 +189,14 @@ export async function refresh(link: Link, space: SpaceId, days: number | null): 
   const since = days !== null && last ? `&since=${new Date(last - days * 86_400_000).toISOString()}` : "";
   const most = Math.max(MOST_LISTED, NOTES_PER_MEGABYTE * megabytes.value);
   const [pins, alive, recent, tagged] = await Promise.all([
-    list("/v1/pins"),
+    list(PINS),
     list(`/v1/nodes?order=energy&written=true&limit=${ALIVE}`),
     pagesOf<NodeDocument>(link, addressIn(space, `/v1/nodes?order=updated&written=true${since}`), most),
     pagesOf<EdgeDocument>(link, addressIn(space, "/v1/edges?type=tagged"), TAGS_PER_NOTE * most),
   ]);
   await keep(space, UNFILED, await answerOf(link, addressIn(space, UNFILED)), null);
-  await keep(space, "/v1/pins", Response.json({ items: pins }), null);
+  await keep(space, FOLDERS, await answerOf(link, addressIn(space, FOLDERS)), null);
+  await keep(space, PINS, Response.json({ items: pins }), null);
   // This tells which notes are gone, and gives the land its names.
   const present: NodeDocument[] = [];
   for (const keys = [...new Set([...notes.keys(), ...[...recent, ...alive, ...pins].map(({ key }) => key)])]; keys.length > 0; ) {
@@ -190,8 +204,11 @@ export async function refresh(link: Link, space: SpaceId, days: number | null): 
   }
   await keep(space, READ, Response.json(present), null);
   const fresh = new Map<string, Note>();
-  for (const note of present.flatMap(({ key }) => notes.get(key) ?? [])) {
-    fresh.set(note.node.key, note.isPinned ? { ...note, isPinned: false } : note);
+  for (const listed of present) {
+    const note = notes.get(listed.key);
+    if (note) {
+      fresh.set(listed.key, asListed(note, listed, began));
+    }
   }
   await drop(space, [...notes.values()].filter(({ node, rank }) => !fresh.has(node.key) && rank < began));
   for (const node of [...recent, ...alive, ...pins]) {
@@ -206,6 +223,19 @@ export async function refresh(link: Link, space: SpaceId, days: number | null): 
   };
   await fill(link, space, [...fresh.values()].map(withTags));
   await noteFresh(space, began);
+}
+
+/** Returns an unpinned note at the path that the daemon has `listed`. Tells if that undoes a move or deletion. */
+function asListed(note: Note, listed: NodeDocument, listedAt: number): Note {
+  const { arrangedAt = 0, isDeleted, isPinned, ...rest } = note;
+  const [path, shown] = [pathOf(listed), pathOf(note.node)];
+  if (arrangedAt >= listedAt || !(arrangedAt || isDeleted || isPinned || path !== shown)) {
+    return note;
+  }
+  if (arrangedAt && (isDeleted || (shown && parentOf(shown) !== parentOf(path)))) {
+    tell((isDeleted ? words.notDeleted : words.notMoved)(nameOf(listed)));
+  }
+  return { ...rest, node: { ...note.node, ...(listed.source && { source: listed.source }) } };
 }
 
 /** Keeps the daily notes of the next days, as the daemon would make them. */
@@ -343,7 +373,7 @@ async function answerOf(link: Link, path: string, request?: RequestInit): Promis
 }
 
 /** A note is stored anew if this changes; its energy alone does not count. */
-const stateOf = ({ textOf, isPinned, tags, node }: Note) => JSON.stringify([textOf, isPinned, tags, node.source]);
+const stateOf = ({ textOf, isPinned, tags, node, arrangedAt }: Note) => JSON.stringify([textOf, isPinned, tags, node.source, arrangedAt]);
 const byRank = (a: Note, b: Note) => Number(b.isPinned ?? 0) - Number(a.isPinned ?? 0) || b.rank - a.rank;
 const sizes = new WeakMap<NodeDocument, number>();
 

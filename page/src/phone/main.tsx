@@ -20,6 +20,7 @@ import { keepLinked, readPairing } from "./linking.ts";
 import { add, readOutbox, allWaiting } from "./outbox.ts";
 import { Photo, Standing, tellKept } from "./parts.tsx";
 import "./phone.css";
+import { isArrangement } from "./stored_tree.ts";
 import { words } from "./texts.ts";
 
 const opened = location.hash; // it can have a code, and the page forgets it
@@ -34,7 +35,7 @@ setAbilities({
   hasQuickCapture: true,
   outbox: {
     change: ({ space, key, label }, to) => add(space, [{ kind: "text" in to ? "text" : "property" in to ? "property" : "label", key, label, ...to }]),
-    isOnlyHere: (node) => allWaiting.value.some((each) => !node || isSameNode(node, each)),
+    isOnlyHere: (node) => allWaiting.value.some((each) => !node || (isSameNode(node, each) && !isArrangement(each))),
     onlyHereText: words.onlyHere,
   },
 });

@@ -7,23 +7,41 @@ import { decoded, hashOf } from "../shell/address.ts";
 import { nameOf } from "../shell/reading.ts";
 import { ATTACHMENT } from "../editor/file.ts";
 import { called, found, hasOperators, nearestFile } from "./finding.ts";
-import { READ, UNFILED, WAITING_FILE, after, fileNode, keptAnswer, keptNotes, madeNode, sentFiles } from "./kept.ts";
+import { FOLDERS, PINS, READ, UNFILED, WAITING_FILE, changedBy, fileNode, keptAnswer, keptNotes, madeNode, sentFiles } from "./kept.ts";
 import { waitingFor } from "./outbox.ts";
 import type { Note } from "./storage.ts";
-import { inFolder, withTag } from "./stored_tree.ts";
+import { foldersAfter, inFolder, withTag } from "./stored_tree.ts";
 
 const MOST_COMPLETIONS = 7;
 
 /** Returns the kept notes, with all that was written on the phone since. */
 export async function shownNotes(space: SpaceId): Promise<Map<string, Note>> {
-  const notes = new Map(await keptNotes(space));
-  waitingFor(space).forEach((entry) => notes.set(entry.key, after(notes.get(entry.key), entry)));
+  const notes = await withWaiting(space);
+  notes.forEach(({ isDeleted }, key) => isDeleted && notes.delete(key));
   return notes;
+}
+
+async function withWaiting(space: SpaceId): Promise<Map<string, Note>> {
+  const notes = new Map(await keptNotes(space));
+  waitingFor(space).forEach((entry) => changedBy(notes, entry).forEach((each) => notes.set(each.node.key, each)));
+  return notes;
+}
+
+/** Returns the paths of all folders, with those that were made or moved on the phone since. */
+export async function shownFolders(space: SpaceId): Promise<string[]> {
+  return foldersAfter(await keptItems(space, FOLDERS), waitingFor(space));
+}
+
+async function keptItems<Item>(space: SpaceId, address: string): Promise<Item[]> {
+  return JSON.parse((await (await keptAnswer(space, address))?.text()) ?? "{}").items ?? [];
 }
 
 /** Returns a node, or with `isText` its text; undefined if the phone does not keep it. */
 export async function noteAnswer(space: SpaceId, key: string, isText: boolean): Promise<Response | undefined> {
-  const note = (await shownNotes(space)).get(key);
+  const note = (await withWaiting(space)).get(key);
+  if (note?.isDeleted) {
+    return Response.json({}, { status: 404 });
+  }
   const text = note?.node.body === false ? "" : note?.text;
   return isText ? (text === undefined ? undefined : new Response(text)) : note && Response.json(note.node);
 }
@@ -51,7 +69,11 @@ export async function otherAnswer(space: SpaceId, address: string, key: string |
     return page([...tags].filter((each) => each.startsWith(prefix)).sort().map((each) => madeNode(each, each.replace("tag:", "#"), "")));
   }
   if (path === "/v1/tree" && (tree === "folder" || tree === "tag")) {
-    return page((tree === "tag" ? withTag : inFolder)([...(await shownNotes(space)).values()], below));
+    const notes = [...(await shownNotes(space)).values()];
+    return page(tree === "tag" ? withTag(notes, below) : inFolder(notes, await shownFolders(space), below));
+  }
+  if (path === FOLDERS || path === PINS) {
+    return Response.json({ items: await (path === PINS ? pinned : shownFolders)(space), next: null });
   }
   if (path === "/v1/tree" && tree === "unfiled" && below === "") {
     return page(await unfiled(space));
@@ -105,10 +127,18 @@ async function completions(space: SpaceId, from: string, typed: string): Promise
   return Promise.all(named);
 }
 
+async function pinned(space: SpaceId): Promise<NodeDocument[]> {
+  const keys = new Set((await keptItems<NodeDocument>(space, PINS)).map(({ key }) => key));
+  waitingFor(space).forEach(({ kind, key, value }) => kind === "pin" && (value ? keys.add(key) : keys.delete(key)));
+  const notes = await shownNotes(space);
+  return [...keys].flatMap((key) => notes.get(key)?.node ?? []);
+}
+
 /** Returns the notes and mind maps without a file, with those that were made on the phone since. */
 async function unfiled(space: SpaceId): Promise<TreeEntry[]> {
-  const listed: TreeEntry[] = JSON.parse((await (await keptAnswer(space, UNFILED))?.text()) ?? "{}").items ?? [];
-  const made = [...(await shownNotes(space)).values()].map(({ node }) => node).filter(({ version, source }) => version === 0 && !source);
+  const notes = await withWaiting(space);
+  const listed = (await keptItems<TreeEntry>(space, UNFILED)).filter(({ key }) => !(notes.get(key ?? "")?.isDeleted || notes.get(key ?? "")?.node.source));
+  const made = [...notes.values()].flatMap(({ node, isDeleted }) => (node.version === 0 && !node.source && !isDeleted ? node : []));
   const added = made.filter(({ key }) => !listed.some((each) => each.key === key));
   return [...listed, ...added.map(({ key, label }) => ({ name: label, key, below: key, count: 0, is_empty: false }))];
 }

@@ -33,7 +33,7 @@ const refusedUntil = new Map<string | null, number>();
 const fullUntil = new Map<string, number>();
 let leaving: AbortController | null = null;
 
-type NewEntry = Omit<Entry, "number" | "time">;
+export type NewEntry = Omit<Entry, "number" | "time">;
 
 /** The entries for all spaces. */
 export const allWaiting = signal<Entry[]>([]);

@@ -13,7 +13,7 @@ export interface Pairing extends Keys {
 
 /** Something that was written on the phone. It is not changed once it `isSent`. */
 export interface Entry {
-  kind: "thought" | "daily" | "text" | "label" | "property" | "file";
+  kind: "thought" | "daily" | "text" | "label" | "property" | "file" | "move" | "delete" | "restore" | "pin" | "folder";
   number: number;
   time: number;
   key: string;
@@ -27,6 +27,11 @@ export interface Entry {
   before?: unknown;
   value?: unknown;
   day?: string;
+  /** The folder that a note moves to, or the new path of the folder at `path`. */
+  folder?: string;
+  path?: string;
+  /** When the phone last had all changes, before a deletion. */
+  seen?: number;
   /** What the daemon will make of the `text` of a daily note. It is not sent. */
   shown?: { body: string } & Pick<NodeDocument, "metadata" | "source">;
   /** The id of its shared space. */
@@ -48,6 +53,9 @@ export interface Note {
   isPinned?: boolean;
   /** The keys of its tags. */
   tags?: string[];
+  isDeleted?: boolean;
+  /** When the daemon took its move or deletion, which it may have skipped. The next refresh tells. */
+  arrangedAt?: number;
 }
 
 /** What another app has given; the person has not said yet whether to keep it. */

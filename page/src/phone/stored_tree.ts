@@ -1,7 +1,8 @@
-// Lists the folders and tags of the kept notes, while there is no daemon to ask.
+// Lists and arranges the folders and tags of the kept notes, while there is no daemon to ask.
 
-import type { TreeEntry } from "../api/schema.ts";
-import type { Note } from "./storage.ts";
+import { isWithin, lastPart, parentOf, sourceOf } from "../actions/paths.ts";
+import type { NodeDocument, TreeEntry } from "../api/schema.ts";
+import type { Entry, Note } from "./storage.ts";
 
 const TAG = "tag:";
 const NOTE = /\.md$/i;
@@ -10,12 +11,73 @@ const IN_TEXT = /(?<!\S)#([\p{L}\p{N}\p{M}_/-]*[\p{L}_-][\p{L}\p{N}\p{M}_/-]*)/g
 
 const byName = new Intl.Collator([], { numeric: true });
 
+/** Whether an entry only moves, deletes, restores or pins, and so has no content. */
+export function isArrangement({ kind }: Pick<Entry, "kind">): boolean {
+  return ["move", "delete", "restore", "pin", "folder"].includes(kind);
+}
+
+/** Returns the path of a node's file, which begins with its source; empty if it has none. */
+export function pathOf({ source }: Pick<NodeDocument, "source">): string {
+  return source ? `${source.name}/${source.item}` : "";
+}
+
+/** Returns the notes that an arrangement changes, as they are after it. */
+export function arranged(notes: ReadonlyMap<string, Note>, entry: Entry): Note[] {
+  const { kind, key, label, name, folder = "" } = entry;
+  if (kind === "folder") {
+    return [...notes.values()].flatMap((each) => {
+      const path = pathAfter(pathOf(each.node), entry);
+      return path === pathOf(each.node) ? [] : placed(each, path);
+    });
+  }
+  const note = notes.get(key);
+  if (note === undefined || kind === "pin") {
+    return [];
+  }
+  if (kind !== "move") {
+    return [{ ...note, isDeleted: kind === "delete" }];
+  }
+  const file =
+    (!name && lastPart(pathOf(note.node))) || `${(name ?? label).replaceAll("/", " ")}.md`;
+  return [placed(note, folder && `${folder}/${file}`)];
+}
+
+function placed({ node: { source: _, ...node }, ...note }: Note, path: string): Note {
+  const source = { name: sourceOf(path), item: path.slice(path.indexOf("/") + 1) };
+  return { ...note, node: path ? { ...node, source } : node };
+}
+
+/** Returns where a path is after an entry that may move a folder. */
+function pathAfter(path: string, { path: from, folder }: Entry): string {
+  return from && folder && isWithin(path, from) ? folder + path.slice(from.length) : path;
+}
+
+/** Returns the paths of all folders after some entries, parents first. */
+export function foldersAfter(listed: readonly string[], entries: readonly Entry[]): string[] {
+  let folders = [...listed];
+  for (const entry of entries) {
+    const { path, folder } = entry;
+    folders = folders.map((each) => pathAfter(each, entry)).filter((each) => each !== path);
+    for (let made = folder ?? ""; made !== ""; made = parentOf(made)) {
+      folders.push(made);
+    }
+  }
+  return [...new Set(folders)].sort();
+}
+
 /** Returns what is right in a folder, as `GET /v1/tree` does. `below` is empty for the top. */
-export function inFolder(notes: readonly Note[], below: string): TreeEntry[] {
+export function inFolder(
+  notes: readonly Note[],
+  folders: readonly string[],
+  below: string,
+): TreeEntry[] {
   const prefix = below && `${below}/`;
   const found = new Map<string, TreeEntry>();
+  for (const path of folders.filter((each) => parentOf(each) === below)) {
+    found.set(lastPart(path), { ...entry(lastPart(path), null, path), is_empty: true });
+  }
   for (const { node } of notes) {
-    const path = node.source ? `${node.source.name}/${node.source.item}` : "";
+    const path = pathOf(node);
     if (NOTE.test(path) && path.startsWith(prefix)) {
       const [name = "", deeper] = path.slice(prefix.length).split("/");
       const count = (found.get(name)?.count ?? 0) + 1;
@@ -63,9 +125,8 @@ function entry(name: string, key: string | null, below: string, count = 0): Tree
   return { name, key, below, count, is_empty: false };
 }
 
-/** Those with children come first. */
+/** Folders and those with children come first. */
 function sorted(entries: Iterable<TreeEntry>): TreeEntry[] {
-  return [...entries].sort(
-    (a, b) => Number(a.count === 0) - Number(b.count === 0) || byName.compare(a.name, b.name),
-  );
+  const isLeaf = ({ key, count }: TreeEntry) => Number(key !== null && count === 0);
+  return [...entries].sort((a, b) => isLeaf(a) - isLeaf(b) || byName.compare(a.name, b.name));
 }

@@ -12,6 +12,7 @@ import { problemText } from "../texts/messages.ts";
 import { ago } from "../texts/texts.ts";
 import { add, allWaiting, capture, refusals, spaceOf, waitingFor, withdraw } from "./outbox.ts";
 import type { Entry } from "./storage.ts";
+import { isArrangement } from "./stored_tree.ts";
 import { words } from "./texts.ts";
 
 export function Waiting() {
@@ -47,10 +48,10 @@ function WaitingFor({ space }: { space: string | null }) {
 }
 
 function WaitingThought({ entry }: { entry: Entry }) {
-  const { key, label, time, isLeft } = entry;
+  const { kind, key, label, time, isLeft } = entry;
   const facts = [ago(new Date(time).toISOString()), ...(isLeft ? [words.atRelay] : [])];
   const state = <small>{facts.join(", ")}</small>;
-  return vaultSpaces.value.includes(spaceOf(entry)) ? (
+  return vaultSpaces.value.includes(spaceOf(entry)) && kind !== "delete" && kind !== "folder" ? (
     <ThoughtLine space={spaceOf(entry)} node={{ key, label, energy: { atp: 1 } }}>
       {state}
     </ThoughtLine>
@@ -91,7 +92,8 @@ function Refused({ space }: { space: string }) {
 }
 
 /** Makes a new thought of the entries for each thought. Its key in the shared space may be in use. */
-async function copyToPersonal(entries: readonly Entry[]): Promise<void> {
+async function copyToPersonal(all: readonly Entry[]): Promise<void> {
+  const entries = all.filter((each) => !isArrangement(each));
   for (const [key, { label }] of new Map(entries.map((each) => [each.key, each]))) {
     const own = entries.filter((each) => each.key === key);
     const body = own.findLast(({ kind }) => kind === "text")?.text ?? "";

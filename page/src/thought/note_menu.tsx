@@ -52,7 +52,7 @@ export function noteMenu(context: NoteMenuContext): (MenuEntry | Submenu)[] {
   const folding = editing.filter(({ name }) => [writing.foldAll, writing.unfoldAll].includes(name));
   const adding = editing.filter((each) => each !== template && !folding.includes(each));
   const isOnline = isReachable.value;
-  const mayArrange = mayEdit && isOnline;
+  const mayArrange = mayEdit && (isOnline || abilities.canWorkOffline);
   const eraseVersions = () => {
     erasing.value = { space, what: "versions", keys: [key] };
   };
