@@ -14,7 +14,7 @@ Rules of this file:
 import sys
 from collections.abc import Collection, Container, Iterable, Iterator, Mapping, Sequence
 from functools import cache
-from itertools import islice
+from itertools import islice, pairwise
 from typing import Final, Literal, Protocol
 
 import apsw
@@ -227,14 +227,19 @@ def _plan(
     made |= dict.fromkeys(number for step in steps for number in step.nodes)
     removed = dict.fromkeys(n for n in made if not later.get(n) and graph.is_visible(n))
     reverted: dict[int, FormerNode] = {}
+    between = {
+        node
+        for step, earlier in pairwise(steps)
+        for node, _ in changed_in(graph.connection, earlier.id + 1, step.id - 1)
+    }
     for number, before in befores.items():
         # An import split by another step can have history for nodes that it created.
         node = None if number in made else graph.node(number)
         if node is None or is_erased(node):
             continue
         since = Before()
-        if number in later:
-            since = _replaced_after(graph.connection, last, number)
+        if number in later or number in between:
+            since = _replaced_after(graph.connection, steps, number)
         former = former_node(graph, number, node, before, since)
         if node.deleted_ms is None or (former.fields and not former.fields.is_deleted):
             reverted[number] = former
@@ -327,11 +332,17 @@ def _replaced_in(
     return found
 
 
-def _replaced_after(connection: apsw.Connection, step: Step, number: int) -> Before:
-    """Return a node's values right after `step`, where later changes replaced them."""
-    later = Before()
+def _replaced_after(
+    connection: apsw.Connection, steps: Sequence[Step], number: int
+) -> Before:
+    """Return a node's values as `steps` (latest first) left them, where later changes
+    replaced them.
+    """
+    later, own = Before(), {step.id for step in steps}
     for change in reversed(changes_of(connection, number)):
-        if change.step > step.id:
+        if change.step in own:
+            later = Before()
+        elif change.step > steps[-1].id:
             later = later.joined(change.before)
     return later
 
@@ -343,7 +354,7 @@ def _edges_as_left(
 
     @cache
     def replaced(source: int) -> Mapping[tuple[str, str], EdgeBefore]:
-        edges = _replaced_after(graph.connection, steps[0], source).edges
+        edges = _replaced_after(graph.connection, steps[:1], source).edges
         return {(edge.type, edge.target): edge for edge in edges}
 
     found: list[int] = []
