@@ -5,6 +5,7 @@ The note parsers are slow to import, so each handler imports them on use.
 
 import asyncio
 import secrets
+from collections.abc import Iterator
 from http import HTTPStatus
 from typing import TYPE_CHECKING, Annotated, Any, Literal
 
@@ -27,6 +28,7 @@ from fractality_client.new_keys import END_BYTES, new_thought_key
 if TYPE_CHECKING:
     from daemon.notes.link_tracking.requests import LinkRequest
     from daemon.notes.links.names import GraphNames
+    from daemon.notes.moving.moving import MoveOutcome
 
 TreePath = Annotated[str, msgspec.Meta(min_length=1, max_length=4000)]
 
@@ -152,19 +154,23 @@ async def move_files(call: ScopedCall, body: MoveContent) -> MoveDocument:
     step = secrets.token_bytes(REQUEST_BYTES)
     files, foreign = _canvas_files(call.service.files), await foreign_files(call)
 
-    def change(request: LinkRequest) -> MoveDocument:
+    def begin(request: LinkRequest) -> Iterator[MoveOutcome | None]:
         from daemon.notes.moving.moving import WantedMove, move
 
         wanted = WantedMove(
             body.keys, body.paths, body.to, body.name, foreign, request.scope
         )
-        done = move(request.linker, files, wanted, request.now_ms, step)
+        return move(request.linker, files, wanted, call.service.wall_ms, step)
+
+    async def change() -> MoveDocument:
+        steps, done = await call.service.wikilinks.run(begin, step), None
+        while done is None:
+            done = await call.service.wikilinks.run(lambda _: next(steps), step)
         return MoveDocument(
             done.files, done.texts, {**done.empty_folders}, {**done.former_places}
         )
 
-    run = call.service.wikilinks.run
-    done, personal = await keeping_links(call, lambda: run(change, step))
+    done, personal = await keeping_links(call, change)
     return msgspec.structs.replace(done, texts=done.texts + personal)
 
 

@@ -368,6 +368,7 @@ async def relabel(call: Call, body: LabelContent) -> web.Response:
         return RelabelDocument(new.texts(), new.moves_file)
 
     def change(request: LinkRequest) -> RelabelDocument:
+        request.settle()
         new = plan(request.names)
         texts = new.give(request, files, with_links=body.links)
         return RelabelDocument(texts, new.moves_file)

@@ -98,11 +98,15 @@ class LinkRequest:
             if origin_of(node) is None:  # among namesakes, only its edge keeps a link
                 self.follow_name(node.key)
 
+    def settle(self) -> None:
+        """Bring links and edges up to date, for a change that finds links by edges."""
+        while self.linker.settle(self.now_ms):
+            pass
+
     def prepare_merge(self, key: str, into: str) -> None:
         """Rewrite the links that the merge of one node into another would break."""
         node, kept = self.names.node(key), self.names.node(into)
-        while self.linker.settle(self.now_ms):  # links are found by their edges
-            pass
+        self.settle()
         if node and kept and key != into:
             self.apply([*relink_merged(self.linker, node, kept)])
 

@@ -35,6 +35,7 @@ from daemon.formats.markdown.notes import PLACEHOLDER_TYPE
 from daemon.notes.links.affected import AffectedTexts
 from daemon.notes.links.deriving import Deriver, LinkOptions
 from daemon.notes.links.expected import ExpectedFiles
+from daemon.notes.links.link_updates import update_links
 from daemon.notes.links.names import (
     MOST_CHANGES,
     GraphNames,
@@ -123,8 +124,10 @@ class Linker:
 
     def settle(self, now_ms: int, request: bytes = UNDO_REQUEST) -> bool:
         """Derive edges for one batch of the texts affected by changes; return whether
-        more remain.
+        more remain. The links that a move has yet to update come first.
         """
+        if update_links(self.replica, now_ms):
+            return True
         if self.is_paused:
             return False
         has_news = self.names.has_changes or self.expected.has_changed

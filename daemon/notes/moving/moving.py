@@ -1,29 +1,44 @@
 """Moves and renames notes, files and folders, and updates the affected links.
 
 Rules of this file:
-1. A move is one transaction and one step for undo. If any part is refused, nothing
-   changes.
-2. Only the graph changes. Each notes folder then moves its files.
-3. Nothing gets a path that is in use.
+1. A move is one step for undo. If any part is refused, nothing changes.
+2. A move is one transaction. If many texts link to a few moved files, it only stores
+   their new targets, and `link_updates` applies those in batches. So other writes need
+   not wait.
+3. Only the graph changes. Each notes folder then moves its files.
+4. Nothing gets a path that is in use.
 """
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Generator, Iterator, Mapping, Sequence
+from functools import partial
+from itertools import batched
 from posixpath import basename, dirname
 
 import msgspec
 from msgspec.structs import replace
 
 from crdt.errors import ConflictError, InvalidError, NotFoundError, RefusedError
-from crdt.graph.commands import Executable, PatchNode, SetOrigin
+from crdt.graph.commands import Executable, PatchNode, PutBody, SetOrigin
+from crdt.graph.limits import check_body
 from crdt.graph.origin import Origin, origin_of, with_origin
 from crdt.graph.records import Metadata, Node
 from crdt.graph.scope import EVERYTHING, NodeScope
 from crdt.ids import NodeKey
 from crdt.replica.replica import Replica
+from crdt.store.bodies import body_hashes
+from crdt.store.database import Connection
+from crdt.store.sources.pending_links import write_pending_links
 from daemon.formats.markdown.note_paths import describes_file, has_note
 from daemon.formats.markdown.notes import SUFFIX, is_note
 from daemon.notes.foreign_files import is_helper
+from daemon.notes.links.link_updates import (
+    BATCH_TEXTS,
+    NewTargets,
+    encoded_batches,
+    update_links,
+)
 from daemon.notes.links.linker import Linker
+from daemon.notes.links.names import scope_of
 from daemon.notes.links.source_names import ForeignFile
 from daemon.notes.links.thought_names import file_name_of
 from daemon.notes.moving import relinking
@@ -78,18 +93,87 @@ class MoveOutcome(msgspec.Struct, frozen=True):
 
 
 def move(
-    linker: Linker, files: CanvasFiles, wanted: WantedMove, now_ms: int, request: bytes
+    linker: Linker,
+    files: CanvasFiles,
+    wanted: WantedMove,
+    wall_ms: Callable[[], int],
+    request: bytes,
+) -> Iterator[MoveOutcome | None]:
+    """Carry out a move, or raise a `RefusedError` and change nothing.
+
+    Yields None wherever other writes may run, and at last the outcome.
+    """
+    yield from _settling(linker, wall_ms)
+    plan = _MovePlan(linker, wanted)
+    # A program's move also marks links, which must not lag behind it.
+    if wanted.scope == EVERYTHING and len(plan.moved) <= BATCH_TEXTS < len(
+        plan.writers
+    ):
+        plan = yield from _plan_ahead(linker, plan, wall_ms)
+    outcome = _commit(linker, files, plan, wall_ms(), request)
+    while update_links(linker.replica, wall_ms()):
+        yield None
+    yield outcome
+
+
+def _settling(linker: Linker, wall_ms: Callable[[], int]) -> Iterator[None]:
+    """Bring the edges up to date in batches: links are found by them."""
+    # The second call begins with the texts that were written between the batches.
+    while linker.settle(wall_ms()) or linker.settle(wall_ms()):
+        yield None
+
+
+def _plan_ahead(
+    linker: Linker, first: _MovePlan, wall_ms: Callable[[], int]
+) -> Generator[None, None, _MovePlan]:
+    """Find the new targets of the links in other texts, in batches.
+
+    Returns a current plan with the targets for the texts that are still unchanged.
+    """
+    wanted, before = first.wanted, _versions(linker, first.writers)
+    others = sorted(first.writers - first.files.keys())
+    found: dict[NodeKey, NewTargets] = dict.fromkeys(others, ())
+    for batch in batched(others, BATCH_TEXTS, strict=False):
+        yield None
+        with linker.names.including(wanted.foreign):
+            texts = relinking.relink(linker, first.moved, first.follow, batch)
+        for key, text in texts.items():
+            found[key] = text.targets
+            for body in (each for each in text.commands if isinstance(each, PutBody)):
+                check_body(body.text)
+    yield from _settling(linker, wall_ms)
+    plan = _MovePlan(linker, wanted)
+    now = _versions(linker, plan.writers)
+    # The writers include the namesakes. If one has moved, any target may be wrong.
+    paths = [{scope_of(node) for node, _ in each.values()} for each in (before, now)]
+    if paths[0] == paths[1] and plan.moved == first.moved:
+        plan.ahead = {k: e for k, e in found.items() if now.get(k) == before.get(k)}
+    return plan
+
+
+def _versions(linker: Linker, keys: set[NodeKey]) -> dict[NodeKey, tuple[Node, bytes]]:
+    """Return the visible nodes among `keys`, each with the hash of its text."""
+    nodes = filter(None, map(linker.names.node, keys))
+    numbers = {linker.replica.index.keys.number(node.key): node for node in nodes}
+    hashes = linker.replica.read_store(lambda store: body_hashes(store, numbers))
+    return {node.key: (node, hashes.get(at, b"")) for at, node in numbers.items()}
+
+
+def _commit(
+    linker: Linker,
+    files: CanvasFiles,
+    plan: _MovePlan,
+    now_ms: int,
+    request: bytes,
 ) -> MoveOutcome:
-    """Carry out a move, or raise a `RefusedError` and change nothing."""
+    """Write a move, and store the link updates that were planned ahead."""
+    wanted, tree, moved, ahead = plan.wanted, plan.tree, plan.moved, plan.ahead
     replica, scope = linker.replica, wanted.scope
-    tree = FolderTree(replica, scope)
-    plan = _MovePlan(linker, tree, wanted)
-    moved = [_at(replica, node, path) for node, path in plan.files.values()]
-    while linker.settle(now_ms):  # links are found by their edges
-        pass
     try:
         with linker.names.including(wanted.foreign):
-            relinked = relinking.relink(linker, moved, plan.follow, scope)
+            writers = plan.writers - ahead.keys()
+            found = relinking.relink(linker, moved, plan.follow, writers, scope)
+            relinked = {key: each.commands for key, each in found.items()}
             relinked |= relink_canvases(
                 linker, files, moved, plan.follow, now_ms, within=scope
             )
@@ -112,9 +196,17 @@ def move(
     commands += tree.changing(
         [*empty.values(), *tree.emptied(paths, plan.follow)], empty, choices
     )
+    later = {key: targets for key, targets in ahead.items() if targets}
+    batches = encoded_batches(later, [e for e, _ in plan.files.values()], request)
     with linker.moving(plan.files.keys() - relinked.keys()):
-        apply_whole(replica, commands, now_ms, request)
-    texts = sum(not is_hidden(linker.names, scope, key) for key in relinked)
+        apply_whole(
+            replica,
+            commands,
+            now_ms,
+            request,
+            partial(write_pending_links, batches=batches),
+        )
+    texts = sum(not is_hidden(linker.names, scope, key) for key in {*relinked, *later})
     return MoveOutcome(len(moved), texts, empty, former if scope == EVERYTHING else {})
 
 
@@ -123,13 +215,18 @@ def apply_whole(
     commands: Sequence[Executable],
     now_ms: int,
     request: bytes | None = None,
+    beside: Callable[[Connection], None] = lambda _: None,
 ) -> None:
-    """Carry out all commands, or raise the `RefusedError` of one and change nothing."""
+    """Carry out all commands, or raise the `RefusedError` of one and change nothing.
 
-    def check(_: object, outcomes: Sequence[object]) -> None:
+    `beside` writes other tables in the same transaction.
+    """
+
+    def check(store: Connection, outcomes: Sequence[object]) -> None:
         for each in outcomes:
             if isinstance(each, RefusedError):
                 raise each
+        beside(store)
 
     if commands:
         replica.apply(commands, now_ms, request, beside=check)
@@ -138,8 +235,9 @@ def apply_whole(
 class _MovePlan:
     """The new paths of a move, checked."""
 
-    def __init__(self, linker: Linker, tree: FolderTree, wanted: WantedMove) -> None:
-        self._names, self._tree = linker.names, tree
+    def __init__(self, linker: Linker, wanted: WantedMove) -> None:
+        self._names, self.wanted = linker.names, wanted
+        self.tree = tree = FolderTree(linker.replica, wanted.scope)
         self._paths = {key: path for path, key in tree.files}
         self.files: dict[NodeKey, tuple[Node, str]] = {}
         self.with_folder: set[NodeKey] = set()
@@ -164,6 +262,12 @@ class _MovePlan:
                 tree.check_personal(new)
                 self.files[key] = self._node(key), new
                 self.with_folder.add(key)
+        self.moved = [_at(linker.replica, *each) for each in self.files.values()]
+        """The `files` as they will be."""
+        with linker.names.including(wanted.foreign):
+            self.writers = relinking.possible_writers(linker, self.moved)
+        self.ahead: Mapping[NodeKey, NewTargets] = {}
+        """The `writers` whose links are updated after the move, in batches."""
 
     def follow(self, path: str) -> str:
         """Return where a path is after the folders have moved."""
@@ -174,7 +278,7 @@ class _MovePlan:
 
     def _node(self, key: NodeKey) -> Node:
         node = self._names.node(key)
-        if node is None or not self._tree.scope.has(node):
+        if node is None or not self.tree.scope.has(node):
             raise NotFoundError(
                 Message("node.not_found", "There is no note '{key}'.", key=key)
             )
@@ -235,8 +339,8 @@ class _MovePlan:
                 " would break. Nothing was changed.",
             )
             raise ConflictError(message)
-        self._tree.check_free(new, "name", path)
-        self._tree.take(new)
+        self.tree.check_free(new, "name", path)
+        self.tree.take(new)
         return True
 
 

@@ -37,6 +37,7 @@ from daemon.formats.markdown.links import (
     named_places,
 )
 from daemon.formats.markdown.notes import SUFFIX, is_note
+from daemon.notes.links.link_updates import NewTargets
 from daemon.notes.links.linker import Linker
 from daemon.notes.links.names import GraphNames, LinkScope, scope_of
 from daemon.notes.links.rewriting import dialect_in, rewritten
@@ -85,26 +86,37 @@ class _Meaning(msgspec.Struct, frozen=True):
         )
 
 
+class RelinkedText(msgspec.Struct, frozen=True):
+    """The changes of one node's links, as commands and as new targets."""
+
+    commands: Sequence[Executable]
+    targets: NewTargets
+
+
 def relink(
     linker: Linker,
     moved: Sequence[Node],
     follow: Callable[[str], str],
+    writers: Iterable[NodeKey],
     within: NodeScope = EVERYTHING,
-) -> dict[NodeKey, list[Executable]]:
-    """Return, by node, the commands that keep all link targets when nodes change to
+) -> dict[NodeKey, RelinkedText]:
+    """Return the changes that keep the link targets of `writers` when nodes change to
     `moved`.
 
     `follow` gives the new place of any path that begins with its source. `within` is
     the scope of the program that asks. Raises `LinkLostError`.
     """
-    names, keys = linker.names, sorted(_possible_writers(linker, moved))
+    names = linker.names
     texts = [
         _Text(names, node, follow, within if within.has(node) else EVERYTHING)
-        for node in filter(None, map(names.node, keys))
+        for node in filter(None, map(names.node, sorted(writers)))
     ]
     with names.assuming(moved):
-        found = {each.node.key: each.relinked() for each in texts}
-    return {key: each for key, each in found.items() if each}
+        return {
+            each.node.key: RelinkedText(commands, [*each.links.targets.items()])
+            for each in texts
+            if (commands := each.relinked())
+        }
 
 
 def relink_around(
@@ -114,7 +126,7 @@ def relink_around(
     `arrived`. No edges must have been derived since.
     """
     names, keys = linker.names, {node.key for node in arrived}
-    writers = sorted(_possible_writers(linker, arrived) - keys)
+    writers = sorted(possible_writers(linker, arrived) - keys)
     with names.without(arrived):
         texts = [
             _Text(names, node, within=within if within.has(node) else EVERYTHING)
@@ -132,14 +144,14 @@ def relink_merged(linker: Linker, node: Node, into: Node) -> Iterator[Executable
     names = linker.names
     if origin_of(into) is None and origin_of(node) is not None:
         node, into = into, node  # the merged note keeps the only file
-    for writer in filter(None, map(names.node, _possible_writers(linker, [node]))):
+    for writer in filter(None, map(names.node, possible_writers(linker, [node]))):
         text = _Text(names, writer)
         text.links.redirect(node.key, into.key)
         with suppress(LinkLostError):  # it still finds the merged note by its key
             yield from text.relinked(scope_of(into) if writer.key == node.key else None)
 
 
-def _possible_writers(linker: Linker, moved: Sequence[Node]) -> set[NodeKey]:
+def possible_writers(linker: Linker, moved: Sequence[Node]) -> set[NodeKey]:
     """Return the nodes whose links a move may affect.
 
     Notes are found by their edges. Texts that may lack edges are found by their words:
@@ -232,6 +244,8 @@ class KeptLinks:
         """
         self._names, self._follow = names, follow
         self._former = self._scope = scope
+        self.targets: dict[MarkdownLink, str] = {}
+        """The new target of each link that `rewrite` has repaired."""
         links = {
             place[-1]
             for text in texts
@@ -300,6 +314,7 @@ class KeptLinks:
             new = replace(link, target=target, is_tentative=False)
             is_right = before.key is None or before.is_kept_by(self._meaning(new))
             if is_right and (change := link_paths.retargeted(text, place, target)):
+                self.targets[link] = target
                 yield change
                 return
         if before.key is not None:

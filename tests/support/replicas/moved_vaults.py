@@ -150,8 +150,13 @@ def fill(one, files):
 
 
 def ask(one, **wanted):
+    return [*move_steps(one, **wanted)][-1]
+
+
+def move_steps(one, **wanted):
     linker, request = linker_of(one.replica), os.urandom(16)
-    return move(linker, one.files, WantedMove(**wanted), one.device.now_ms, request)
+    asked = WantedMove(**wanted)
+    return move(linker, one.files, asked, lambda: one.device.now_ms, request)
 
 
 def undo(one):
