@@ -35,7 +35,7 @@ from daemon.formats.markdown.notes import (
     is_note,
 )
 from daemon.notes.folders.folder_checks import existing_files
-from daemon.notes.folders.note_paths import folded, is_synced, marked_path
+from daemon.notes.folders.note_paths import folded, is_synced, numbered_paths
 from daemon.notes.folders.notes_disk import NotesDisk, disk_at
 
 _COPIES: Final = "attachments"
@@ -143,12 +143,15 @@ class VaultFiles:
         places: dict[str, str] = {}
         for path in filterfalse(is_note, paths):
             digest = self._disk.sha256(path, self._disk.mark(path) or UNMARKED)
-            to = posixpath.join(folder, _COPIES, basename(path))
-            while to in places.values() or (
-                (held := self._disk.mark(to)) and self._disk.sha256(to, held) != digest
-            ):
-                to = marked_path(to, NodeKey(digest.hex()))
-            places[path] = to
+            places[path] = next(
+                to
+                for to in numbered_paths(
+                    posixpath.join(folder, _COPIES, basename(path))
+                )
+                if to not in places.values()
+                if not (held := self._disk.mark(to))
+                or self._disk.sha256(to, held) == digest
+            )
         return places
 
     def copy(self, copies: Mapping[str, str]) -> None:

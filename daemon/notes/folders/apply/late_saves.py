@@ -16,7 +16,7 @@ from crdt.graph.origin import item_in, item_tag, moved_to
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import any_node
-from crdt.read_model.origins import trashed_at
+from crdt.read_model.origins import item_key, trashed_at
 from crdt.read_model.past.node_past import DAY_MS
 from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import (
@@ -50,7 +50,7 @@ from daemon.notes.folders.match.former_paths import (
     resembles,
     resembles_any,
 )
-from daemon.notes.folders.note_paths import item_at, marked_path
+from daemon.notes.folders.note_paths import item_at, numbered_paths
 from daemon.notes.folders.notes_disk import NotesDisk
 from daemon.notes.folders.plan.states import Scanned
 
@@ -82,6 +82,8 @@ class LateSaves:
         """The paths that notes have left, with the times."""
         self._recalled: dict[str, list[tuple[NodeKey, int]]] = {}
         """The notes that left paths before the start, by the `item_tag` of these."""
+        self._asides: dict[tuple[str, NodeKey], str] = {}
+        """Where the last save of a note at a former path was set aside."""
         self.former: Final = FormerSpaces(graph)
         self._paired: set[NodeKey] = set()
         self.new_paths: set[str] = set()
@@ -208,7 +210,8 @@ class LateSaves:
         key, time_ms = self._renamed[path]
         graph, there = self._graph, self._baseline.at(path)
         entry, saved = self._baseline.entries.get(key), self._content(path)
-        if entry is None and (entry := self._baseline.at(marked_path(path, key))):
+        aside = self._asides.get((path, key))
+        if entry is None and aside and (entry := self._baseline.at(aside)):
             key = entry.node  # an earlier save has become a note of its own
         if entry is there or time_ms < graph.wall_ms() - LATE_MS:
             return []
@@ -260,9 +263,8 @@ class LateSaves:
         """Rename a file that an editor saved over another note's file, the entry
         `there`. Return that note, whose file is then written again.
         """
-        graph, aside = self._graph, marked_path(there.path, key)
-        while self._disk.has(aside):
-            aside = marked_path(aside, key)
+        graph = self._graph
+        aside = next(filter(self._is_unused, numbered_paths(there.path)))
         graph.save([missing := replace(there, file=IGNORED)], [])  # it is no deletion
         self._baseline.put(missing, is_stored=True)
         try:
@@ -272,8 +274,20 @@ class LateSaves:
         except NoteChangedError:
             pass  # the next round takes the new save
         self._renamed[aside] = self._renamed[there.path]
+        self._asides[there.path, key] = aside
         self.new_paths.add(aside)
         return [there.node]
+
+    def _is_unused(self, path: str) -> bool:
+        """Whether no file or node has a path, and no note has lately left it."""
+        if (
+            self._disk.has(path)
+            or path in self._baseline.paths
+            or path in self._renamed
+        ):
+            return False
+        find = partial(item_key, source=self._graph.source, item=item_at(path))
+        return self._graph.read(lambda replica: replica.read_store(find)) is None
 
     def _take_moved(
         self, paths: Mapping[str, str], forward: ForwardSave

@@ -54,7 +54,7 @@ from daemon.notes.folders.graph.stale_saves import OPEN_MS, SaveOrigin, StaleSav
 from daemon.notes.folders.graph.unseen_conflicts import UnseenConflicts
 from daemon.notes.folders.in_owner import InOwner
 from daemon.notes.folders.match.former_paths import resembles
-from daemon.notes.folders.note_paths import item_at, marked_path
+from daemon.notes.folders.note_paths import item_at, numbered_paths
 from daemon.notes.folders.plan.states import NodeNow
 from daemon.notes.imports.changed_notes import is_as_read
 from daemon.notes.imports.reading import ReadingOptions, SourceReading
@@ -375,9 +375,11 @@ class FileIntake:
         if origin is None or first_meetings.has_mixture(replica, key):
             return
         commands: list[Executable] = [Revive(key)]
-        if visible_node(replica, notes.keys().get(origin.item, key)) is not None:
-            own = msgspec.structs.replace(origin, item=marked_path(origin.item, key))
-            commands.append(SetOrigin(key=key, origin=own))
+        keys = notes.keys()
+        if visible_node(replica, keys.get(origin.item, key)) is not None:
+            item = next(e for e in numbered_paths(origin.item) if e not in keys)
+            own = msgspec.structs.replace(origin, item=item)
+            commands.append(SetOrigin(key=key, origin=own, is_displaced=True))
         self._source.write(replica, commands=commands)
         notes.follow([key])
 

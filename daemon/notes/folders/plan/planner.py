@@ -33,6 +33,7 @@ from daemon.notes.folders.note_paths import (
     local_path,
     marked_path,
     may_be_attachment,
+    numbered_paths,
     portable_path,
 )
 from daemon.notes.folders.plan.actions import (
@@ -225,8 +226,17 @@ class _Planner:
         others = {*named, *self._baseline.by_item[item]} - {key}
         staying = (e for e in others if self._nodes.absent.get(e) is not Absence.MOVED)
         if any(each in self._baseline.entries for each in staying):
-            item = marked_path(item, NodeKey(path))
+            item = next(filter(self._is_unused, numbered_paths(item)))
+            self._taken[self._fold(item)] = True
         return TakeFile(path, key, item)
+
+    def _is_unused(self, item: str) -> bool:
+        """Whether no file, node or baseline entry has an item."""
+        return not (
+            self._is_taken(item)
+            or self._nodes.named(item)
+            or self._baseline.by_item[item]
+        )
 
     def _better_path(self, node: NodeNow, present: str) -> str | None:
         """Return the path to which a node's file should move, or None if it stays."""

@@ -29,3 +29,16 @@ def test_a_shared_folder_in_an_ignored_one_is_listed(vault):
     (vault / IGNORE_FILE).write_text("work/\n")
 
     assert VaultFiles(vault).paths == {"Diary.md", "work/lab/Run.md"}
+
+
+def test_a_copied_attachment_is_numbered_unless_its_bytes_are_there(vault):
+    """Two attachments of one name get two numbers."""
+    files = {"a": "new", "b": "newer", "c": "old", "work/attachments": "old"}
+    for folder, content in files.items():
+        (vault / folder).mkdir()
+        (vault / folder / "scan.png").write_text(content)
+
+    places = VaultFiles(vault).places_in("work", [f"{x}/scan.png" for x in "abc"])
+
+    names = [each.removeprefix("work/attachments/") for each in places.values()]
+    assert names == ["scan 1.png", "scan 2.png", "scan.png"]

@@ -2,7 +2,7 @@
 
 import pytest
 
-from crdt.graph.commands import RestoreNode
+from crdt.graph.commands import MergeNode, RestoreNode
 from crdt.ids import NodeKey
 from crdt.read_model.origins import item_key
 from crdt.replica.erasing.erasures import ScrubState
@@ -126,7 +126,7 @@ def test_a_note_whose_old_text_is_kept_beside_it_has_its_name(
 def test_a_new_file_with_the_name_that_a_note_got_elsewhere_is_another_note(
     two: tuple[Mirrored, Mirrored],
 ) -> None:
-    """Also if that note is edited here under its old name."""
+    """Also if that note is edited here under its old name. It gets a free number."""
     laptop, phone = two
     laptop.write("tea.md", "Green.\n")
     exchange(*two)
@@ -136,10 +136,51 @@ def test_a_new_file_with_the_name_that_a_note_got_elsewhere_is_another_note(
 
     laptop.write("tea.md", "Green.\nBlack.\n")
     laptop.write("milk.md", "White.\n")
+    laptop.write("milk 1.md", "Sour.\n")
     exchange(*two)
 
-    texts = ["Green.\nBlack.\n", "White.\n"]
-    assert sorted(laptop.read().values()) == texts == sorted(phone.read().values())
+    notes = {"milk.md": "Green.\nBlack.\n", "milk 1.md": "Sour.\n"}
+    assert laptop.read() == notes | {"milk 2.md": "White.\n"} == phone.read()
+
+
+def test_a_save_over_the_heir_of_a_name_is_numbered(two) -> None:
+    """The editor still shows the deleted note. Its next save goes to the same file."""
+    laptop, phone = two
+    first = "Book the train.\nPack the tent.\nBuy a map.\n"
+    laptop.write("Plan.md", first)
+    laptop.write("Draft.md", "Paint the shed.\n")
+    exchange(*two)
+    (phone.folder / "Plan.md").unlink()
+    exchange(*two)
+    rename(phone, "Draft.md", "Plan.md")
+    exchange(*two)
+
+    for text in (f"{first}Call.\n", f"{first}Call.\nGo.\n"):
+        laptop.write("Plan.md", text)
+        exchange(*two)
+        notes = {"Plan.md": "Paint the shed.\n", "Plan 1.md": text}
+        assert laptop.read() == notes == phone.read()
+
+
+def test_an_edited_note_that_was_merged_elsewhere_is_numbered_meanwhile(two) -> None:
+    """Its heir has its path. The device that merged it then moves the edit there."""
+    laptop, phone = two
+    laptop.write("tea.md", "Green.\n")
+    laptop.write("milk.md", "White.\n")
+    exchange(*two)
+    phone.do(MergeNode("tea", "milk"))
+    phone.settle()
+    rename(phone, "milk.md", "tea.md")
+    phone.settle()
+    give(phone.device, laptop.device)
+
+    laptop.write("tea.md", "Green.\nBlack.\n")
+    laptop.settle()
+    assert {*laptop.read()} == {"tea.md", "tea 1.md"}
+
+    exchange(*two)
+    assert laptop.read() == phone.read()
+    assert ["Black." in each for each in laptop.read().values()] == [True]
 
 
 def test_many_notes_are_renamed_and_edited_at_once(
