@@ -3,6 +3,9 @@
 Most are found by their edges: these lead to a placeholder, to a namesake, or to the
 node itself. Links without an edge, such as references to blocks, are found by searching
 for the names.
+
+If a file only moves or changes its aliases, most of those notes keep their edges. So
+they are only *suspects*, and a quick check of the links with those names decides.
 """
 
 import re
@@ -48,6 +51,8 @@ class AffectedTexts:
         self._current = current
         self.found: dict[NodeKey, bool] = {}
         """Maps each affected node to whether a link may have lost its target."""
+        self.suspects = defaultdict[NodeKey, set[tuple[str, str]]](set)
+        """For each suspect: (a name in doubt, its edge's target with that name)."""
 
     def add(self, changes: Mapping[NodeKey, NameChange], *, has_more: bool) -> None:
         """Add the texts affected by `changes`, which are incomplete if `has_more`."""
@@ -64,9 +69,14 @@ class AffectedTexts:
             if change.had_links or change.before not in (None, file):
                 self._add_own_sources(key, change, file)
             if file is not None:
-                self._add_displaced(key, file, source, is_few=is_few)
+                self._add_displaced(key, change, file, source, is_few=is_few)
                 before = change.before
-                if is_few or not before or not file.last_names() <= before.last_names():
+                if before and _is_plain(change, file) and before.item == file.item:
+                    if gained := _aliases_beyond(file, before):
+                        moved[source, change.is_local][key] = gained
+                elif (
+                    is_few or not before or not file.last_names() <= before.last_names()
+                ):
                     new_files[source, change.is_local].add(key)
                 elif folders := _new_folders(before, file):
                     moved[source, change.is_local][key] = folders
@@ -79,7 +89,7 @@ class AffectedTexts:
         for (source, is_local), keys in new_files.items():
             self._add_mentions(source, keys, is_local=is_local)
         for (source, is_local), files in moved.items():
-            # Only a link that names a new folder can have begun to mean such a file.
+            # Only a link with a new folder or alias can have begun to mean such a file.
             names = {name for each in files.values() for name in each}
             self._add_mentions(source, {*files}, is_local=is_local, names=names)
         if is_few:
@@ -102,6 +112,24 @@ class AffectedTexts:
             ):
                 self.found[node.key] = False
 
+    def is_cleared(self, key: NodeKey) -> bool:
+        """Whether a node is only a suspect, and its links in doubt match its edges."""
+        node = self._names.node(key) if key in self.suspects else None
+        scope = scope_of(node)
+        if node is None or not scope.source or logseq.is_page(scope.path):
+            return False
+        linked, meant = defaultdict[str, set[str]](set), dict[str, set[str]]()
+        for name, target in self.suspects[key]:
+            if key in self._names.source(scope.source).called(name):
+                return False  # a link to itself has no edge
+            linked[name].add(target)
+        for link in self._likely_links(node, scope.path):
+            for name in linked.keys() & _names_in(link, scope.path):
+                found = self._names.resolve_node(link, scope)
+                meant.setdefault(name, set()).add(found.key if found else "")
+        # With several targets, links may have changed among them.
+        return all(len(e) == 1 and e == linked[name] for name, e in meant.items())
+
     def _file_of(self, node: Node | None) -> tuple[str, SourceFile | None]:
         """Return the source and link names of a node's file, or ("", None)."""
         origin = None if node is None else origin_of(node)
@@ -110,34 +138,65 @@ class AffectedTexts:
         return "", None
 
     def _add_sources(
-        self, target: str, cause: NodeKey, *, may_lose: bool = False
+        self,
+        target: str,
+        cause: NodeKey,
+        names: Collection[str] | None = None,
+        *,
+        may_lose: bool = False,
     ) -> None:
-        """Add the nodes that link to `target`, except those imported with `cause`."""
+        """Add the nodes that link to `target`, except those imported with `cause`.
+
+        If only links with certain `names` are in doubt, notes become suspects.
+        """
+        folder = self._file_of(self._names.node(cause))[0] if names else ""
+        files = self._names.source(folder).files if folder else {}
         for _, source in self._graph.index.sources(target):
-            if not (cause in self._current and source in self._current):
+            if cause in self._current and source in self._current:
+                continue
+            if names and source in files and files[source].note:
+                self.suspects[source].update((name, target) for name in names)
+            else:
                 self.found[source] = may_lose or self.found.get(source, False)
 
     def _add_own_sources(
         self, key: NodeKey, change: NameChange, file: SourceFile | None
     ) -> None:
         before = change.before
+        if before and file and file.note and before.last_names() != file.last_names():
+            self.found.setdefault(key, False)  # a link to itself has no edge
         if before and file and before.last_names() <= file.last_names():
             is_first_move = file.item != before.item == f"{key}{notes.SUFFIX}"
             if is_first_move and not change.had_links:
                 return  # its key keeps the old path as a name
-        self._add_sources(key, key, may_lose=before is not None)
+        lost = None
+        if before and file and _is_plain(change, file) and before.item == file.item:
+            lost = _aliases_beyond(before, file)
+        if lost != set():
+            self._add_sources(key, key, lost, may_lose=before is not None)
 
     def _add_displaced(
-        self, key: NodeKey, file: SourceFile, source: str, *, is_few: bool
+        self,
+        key: NodeKey,
+        change: NameChange,
+        file: SourceFile,
+        source: str,
+        *,
+        is_few: bool,
     ) -> None:
         """Add the texts that link to other nodes with one of this file's names."""
         for name in file.last_names():
             namesakes = self._names.source(source).called(name)
-            if len(namesakes) > 1:
-                for each in namesakes:
-                    self._add_sources(each, key)
-            for each in self._names.absent(name):
-                self._add_sources(each, key)
+            if len(namesakes) > 1 and change.before and file.note:
+                self.found.setdefault(key, False)  # a link to itself has no edge
+            others = (
+                *(namesakes if len(namesakes) > 1 else ()),
+                *self._names.absent(name),
+            )
+            for each in others:
+                self._add_sources(
+                    each, key, [name] if _is_plain(change, file) else None
+                )
             for node in thoughts_named(self._graph, name) if is_few else ():
                 self._add_sources(node.key, key)
         is_page = file.note is not None and logseq.is_page(file.note.path)
@@ -219,6 +278,30 @@ class AffectedTexts:
             yield from links.possible_links(target, dialect)
         for block in logseq.block_references(text):
             yield MarkdownLink(block, is_relative=False)
+
+
+def _is_plain(change: NameChange, file: SourceFile) -> bool:
+    """Whether a file was there before, and links can only mean it by spelling a name.
+
+    A page of Logseq also has tags, blocks and a day.
+    """
+    if change.before is None or change.had_links:
+        return False
+    return not any(
+        e.note and logseq.is_page(e.note.path) for e in (change.before, file)
+    )
+
+
+def _aliases_beyond(file: SourceFile, other: SourceFile) -> set[str]:
+    """Return the `last_name` of each alias of `file` that `other` lacks."""
+    own, others = ({*e.note.names} if e.note else set() for e in (file, other))
+    return {last_name(name.strip()) for name in own - others}
+
+
+def _names_in(link: MarkdownLink, path: str) -> set[str]:
+    """Return each `last_name` by which a link in the note at `path` can resolve."""
+    name = last_name(absolute_target(link, path))
+    return {name, name.rpartition(".")[0] or name, last_name(link.otherwise) or name}
 
 
 def _new_folders(before: SourceFile, file: SourceFile) -> set[str]:

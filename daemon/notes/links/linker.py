@@ -76,6 +76,8 @@ class Linker:
         self._current: set[NodeKey] = set()
         """Notes whose edges a finished import wrote, so they need no deriving."""
         self._queue: dict[NodeKey, bool] = {}
+        self._affected = AffectedTexts(self.names)
+        """Knows which of the queued texts are only suspects."""
         replica.observe(self.names.note_events)
         replica.observe(self.note_events)
 
@@ -135,8 +137,10 @@ class Linker:
         if has_news and not self._queue:
             self._fill_queue(now_ms)
         group = dict(islice(self._queue.items(), _GROUP))
-        for key in group:
+        for key in [*group]:
             del self._queue[key]
+            if self._affected.is_cleared(key):
+                del group[key]
         self._derive_affected(group, now_ms, request)
         return bool(self._queue)
 
@@ -179,9 +183,13 @@ class Linker:
         written = filter(None, map(self.names.node, self._written))
         keys = [node.key for node in written if scope_of(node).source]
         keys += self.expected.take_released()
+        found = dict.fromkeys(keys, False) | affected.found
+        for key in found:
+            affected.suspects.pop(key, None)
         self._queue = dict(
-            sorted((dict.fromkeys(keys, False) | affected.found).items())
+            sorted((dict.fromkeys(affected.suspects, False) | found).items())
         )
+        self._affected = affected
         self._written, self._current, self._unlinked = set(), set(), set()
         self._moved = {}
 
