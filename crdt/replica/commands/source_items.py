@@ -75,6 +75,7 @@ from crdt.replica.commands.text_merging import (
     forget_given_text,
     had_text,
     note_given_text,
+    write_given_tag,
     write_given_text,
 )
 from crdt.replica.staging.write_batch import WriteBatch
@@ -496,8 +497,12 @@ def _said_item(batch: WriteBatch, command: SaidItem) -> Outcome:
         pack_links(links),
         command.take.content,
     )
-    write_given(store, place, known, given, batch.past.request)
-    write_given_text(store, command.source, number, text)
+    if known != given:
+        write_given(store, place, known, given, batch.past.request)
+    if text and _tag(batch, number) == known.tag:  # then it needs no copy
+        write_given_tag(store, command.source, number, known.tag)
+    else:
+        write_given_text(store, command.source, number, text)
     return Outcome(command.item, is_changed=False)
 
 

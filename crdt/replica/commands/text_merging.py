@@ -49,10 +49,9 @@ def _from_source(
     connection: apsw.Connection, number: int, command: PutBody, present: str
 ) -> MergedText:
     """Return the text after the changes in a file since it was last imported."""
-    source = source_hash(command.source)
     row = connection.execute(
         "SELECT tag, text FROM given_text WHERE source = ? AND node = ?",
-        (source, number),
+        (source_hash(command.source), number),
     ).fetchone()
     tag = text_tag(command.text)
     if row is None:
@@ -63,11 +62,7 @@ def _from_source(
         read = _given(connection, number, (row[0], row[1]), present)
         merged = checked_merge(present if read is None else read, command.text, present)
     kept = None if merged.text == command.text else zlib.compress(command.text.encode())
-    connection.execute(
-        "INSERT OR REPLACE INTO given_text (source, node, tag, text)"
-        " VALUES (?, ?, ?, ?)",
-        (source, number, tag, kept),
-    )
+    write_given_tag(connection, command.source, number, tag, kept)
     return merged
 
 
@@ -103,10 +98,24 @@ def write_given_text(
     connection: apsw.Connection, source: str, number: int, text: str
 ) -> None:
     """Store the full text that a node last imported from a source."""
+    packed = zlib.compress(text.encode())
+    write_given_tag(connection, source, number, text_tag(text), packed)
+
+
+def write_given_tag(
+    connection: apsw.Connection,
+    source: str,
+    number: int,
+    tag: str,
+    packed: bytes | None = None,
+) -> None:
+    """Replace the record of a node's last imported text. Without the compressed text,
+    the node or its history must have it.
+    """
     connection.execute(
         "INSERT OR REPLACE INTO given_text (source, node, tag, text)"
         " VALUES (?, ?, ?, ?)",
-        (source_hash(source), number, text_tag(text), zlib.compress(text.encode())),
+        (source_hash(source), number, tag, packed),
     )
 
 

@@ -145,6 +145,8 @@ class WriteBatch:
     """What is recorded as the content of the skipped envelope."""
     _has_bodies: bool | None = None
     """Whether any node has a body; None if not known yet."""
+    _last_read: tuple[int, Node | None] = 0, None
+    """A command asks for its node several times, and rows change only at the end."""
     deletions: list[Deletion] = field(default_factory=list)
     """The nodes that the batch moves to the trash, or marks there as not deleted."""
     joined: list[JoinedText] = field(default_factory=list)
@@ -190,8 +192,11 @@ class WriteBatch:
         """Return a node with staged changes; None for 0, or a key without a node."""
         if number in self.rows.nodes:
             return self.rows.nodes[number]
-        is_ghost = self.index.states[number] == GHOST
-        return None if is_ghost else read_node(self.connection, number)
+        if self.index.states[number] == GHOST:
+            return None
+        if self._last_read[0] != number:
+            self._last_read = number, read_node(self.connection, number)
+        return self._last_read[1]
 
     def heir(self, node: Node) -> int:
         """Return the number of a deleted node's visible successor, or 0.

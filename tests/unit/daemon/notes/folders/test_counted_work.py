@@ -8,11 +8,13 @@ from types import FunctionType, ModuleType
 import pytest
 
 from crdt.properties import front_matter
+from crdt.replica.commands import source_items
 from crdt.replica.erasing.erasures import ScrubState
 from crdt.store.erasures import ErasureKind
 from crdt.yjs.document import BodyDocument
 from daemon.formats.markdown import links
 from daemon.formats.markdown.parse_cache import clear_parse_caches
+from daemon.notes.links.deriving import Deriver
 from tests.support.replicas.exchanging import give
 from tests.support.replicas.mirrored import exchange
 from tests.support.replicas.remains import in_device
@@ -24,16 +26,18 @@ COUNTED = {
     "markdown": (links, "_parse"),
     "front matter": (front_matter, "decode"),
     "documents": (BodyDocument, "_load"),
+    "copies of texts": (source_items, "write_given_text"),
+    "derived again": (Deriver, "deriving"),
 }
 BOUNDS = {
     # SQL statements, then the counts of `COUNTED`.
-    "first reading": (42, 1, 1, 0),
-    "first sync": (33, 0, 1, 0),
-    "restart": (2, 0, 0, 0),
-    "replace: sender": (75, 1, 1, 2),
-    "replace: receiver": (49, 0, 1, 1),
-    "rename: sender": (26, 0, 0, 0),
-    "rename: receiver": (19, 0, 0, 0),
+    "first reading": (40, 1, 1, 0, 0, 0),
+    "first sync": (32, 0, 1, 0, 0, 0),
+    "restart": (2, 0, 0, 0, 0, 0),
+    "replace: sender": (73, 1, 1, 2, 0, 0),
+    "replace: receiver": (49, 0, 1, 1, 0, 0),
+    "rename: sender": (26, 0, 0, 0, 0, 0),
+    "rename: receiver": (19, 0, 0, 0, 0, 0),
 }
 
 
