@@ -329,7 +329,7 @@ def test_a_file_follows_a_title_that_cannot_be_its_name(person, label, name):
 
 
 def test_notes_of_notion_have_plain_names(person):
-    """Links follow, also to the second page of one title."""
+    """Links follow, also from the index, and to the second page of one title."""
     one, two, plan = "1" * 32, "2" * 32, "3" * 32
     links = f"[a](Plan%20{plan}/Todo%20{one}.md) [b](Plan%20{plan}/Todo%20{two}.md)"
     files = {
@@ -337,6 +337,7 @@ def test_notes_of_notion_have_plain_names(person):
         f"Plan {plan}/Todo {two}.md": f"# Todo\n\n[up](../Plan%20{plan}.md) two\n",
         f"Plan {plan}/Todo {one}.md": "# Todo\n\none\n",
         f"Plan {plan}/a.png": "picture",
+        "index.md": f"[Plan](Plan%20{plan}.md)\n",
     }
 
     person.take_in("Notion", files)
@@ -347,4 +348,5 @@ def test_notes_of_notion_have_plain_names(person):
         "Plan/Todo.md": "# Todo\n\none\n",
         "Plan/Todo 1.md": "# Todo\n\n[up](../Plan.md) two\n",
         "Plan/a.png": "picture",
+        "index.md": "[Plan](Plan.md)\n",
     }

@@ -118,7 +118,7 @@ class NoteFinder:
                 yield file
             elif isinstance(file, RecordFailure):
                 yield replace(file, place=names.path(file.place))
-            elif isinstance(file, ArchivedFile) and has_id(file.path):
+            elif isinstance(file, ArchivedFile):
                 path = names.path(file.path)
                 content = names.content(file.content, file.path)
                 yield ArchivedFile(path, content, file.modified_ms)

@@ -12,6 +12,7 @@ from daemon.formats.markdown.note_names import folded
 from daemon.formats.numbered_names import numbered_names
 
 _ID: Final = re.compile(r"(?<=[^/])( |%20)([0-9a-f]{32})(?=(?:_all)?(?:\.\w+)?(?:/|$))")
+_ANY_ID: Final = re.compile(rb"(?: |%20)[0-9a-f]{32}")
 
 
 def has_id(path: str) -> bool:
@@ -36,7 +37,9 @@ class PlainNames:
         return self._without_ids(path)
 
     def content(self, content: bytes, path: str) -> bytes:
-        """Return the note at `path`, which has ids, with links that have none."""
+        """Return the note at `path`, with links that have no ids."""
+        if not _ANY_ID.search(content):  # most notes need no parsing
+            return content
         with suppress(UnicodeError):  # reported when the note is read
             text, changes = content.decode(), []
             for place in link_places(
