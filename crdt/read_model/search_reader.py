@@ -86,15 +86,16 @@ class SearchReader(NodeReader):
     def matching(self, condition: SearchCondition) -> NodeScope:
         """Return the nodes that the operators of a query allow."""
         with store_errors():
-            return Filter(self._texts, self._index.vocabulary, self.tagged).scope(
-                condition
-            )
+            return self._filter().scope(condition)
 
     def tasks(self, query: QueryCondition, scopes: Sequence[NodeScope]) -> FoundTasks:
         """Return every task that the task operators of a query find."""
         with store_errors():
-            notes = Filter(self._texts, self._index.vocabulary, self.tagged)
-            return self._task_search.find(query, notes, scopes)
+            return self._task_search.find(query, self._filter(), scopes)
+
+    def _filter(self) -> Filter:
+        checkboxes = self._task_search.checkboxes
+        return Filter(self._texts, self._index.vocabulary, self.tagged, checkboxes)
 
     @cached_property
     def _task_search(self) -> TaskSearch:

@@ -19,6 +19,7 @@ from crdt.index.vocabulary import Vocabulary
 from crdt.read_model.node_lists import ChosenNodes
 from crdt.read_model.origins import read_paths
 from crdt.read_model.rows import read_node
+from crdt.read_model.text_search.checkboxes import Checkboxes
 from crdt.read_model.text_search.conditions import (
     And,
     Not,
@@ -81,11 +82,13 @@ class Filter:
         texts: TextSearch,
         vocabulary: Vocabulary,
         tagged: Callable[[str], list[int]],
+        checkboxes: Checkboxes,
     ) -> None:
         update_vocabulary(texts.connection, vocabulary)
         self._texts = texts
         self._forms = WordForms(vocabulary)
         self._tagged = tagged
+        self._checkboxes = checkboxes
         self.limit = TimeLimit(MAX_SECONDS)
         self._words = cache(self._query_words)
         self.predicates = Predicates(self.limit, self._words)
@@ -181,7 +184,16 @@ class Filter:
             return self._bounds(part, name)
         if name in {"path", "file"}:
             return self._with_path(part, is_whole=name == "path")
-        return self._with_text(condition, with_names=False)
+        bounds = self._with_text(condition, with_names=False)
+        return self._with_tasks(name, bounds) if name.startswith("task") else bounds
+
+    def _with_tasks(self, name: str, bounds: _Bounds) -> _Bounds:
+        def holds(node: WrittenTexts) -> bool:
+            self._checkboxes.learn(node.number, node.body)
+            return bounds.holds(node)
+
+        lacking = _bits(self._checkboxes.lacking(name))
+        return _known(0, bounds.possible & ~lacking, holds)
 
     def _with_text(self, condition: SearchCondition, *, with_names: bool) -> _Bounds:
         sure, with_text = 0, True

@@ -4,9 +4,8 @@ A task is found if its note matches the query, and the task itself one of the qu
 task operators.
 """
 
-import re
 from collections.abc import Iterator, Sequence
-from typing import Any, Final
+from typing import Any
 
 import apsw
 import msgspec
@@ -16,6 +15,7 @@ from crdt.graph.records import Node
 from crdt.graph.scope import NodeScope
 from crdt.read_model.node_lists import scope_conditions
 from crdt.read_model.rows import read_node
+from crdt.read_model.text_search.checkboxes import Checkboxes
 from crdt.read_model.text_search.conditions import (
     And,
     Or,
@@ -30,11 +30,6 @@ from crdt.read_model.text_search.operators import CASE_OPERATORS
 from crdt.read_model.text_search.tasks import Task, due_date, read_tasks
 from crdt.read_model.text_search.written_texts import SearchedTexts, WrittenTexts
 from crdt.store.bodies import load_text
-
-_BOXES: Final = {
-    "task-todo": re.compile(r"\[ \](?!\S)"),
-    "task-done": re.compile(r"\[[^\] ]\](?!\S)"),
-}
 
 
 class FoundTask(msgspec.Struct, frozen=True):
@@ -73,9 +68,7 @@ class TaskSearch:
 
     def __init__(self, connection: apsw.Connection) -> None:
         self._connection = connection
-        # No index has checkboxes, so this spares reading all notes for each list.
-        self._boxes: dict[int, tuple[bytes, tuple[str, ...]]] = {}
-        """For each note that was read: its text's hash, and its kinds of checkbox."""
+        self.checkboxes = Checkboxes(connection)
 
     def find(
         self, query: QueryCondition, notes: Filter, scopes: Sequence[NodeScope]
@@ -99,23 +92,17 @@ class TaskSearch:
             (each.operator, notes.predicates.of_texts(each.part))
             for each in task_operators(condition)
         ]
-        operators = tuple(name for name, _ in tests)
         is_only_task = condition == And((*task_operators(condition)[:1],))
         may_match, matches = notes.tests(condition)
-        for number, text_hash in self._bodies(scopes):
+        for (number,) in self._bodies(scopes):
             if not may_match(number):
-                continue
-            known_hash, kinds = self._boxes.get(number, (b"", ()))
-            if known_hash == text_hash and not _has_any(kinds, operators):
                 continue
             notes.limit.check()
             text = load_text(self._connection, number)
-            kinds = tuple(kind for kind, box in _BOXES.items() if box.search(text))
-            if text_hash:
-                self._boxes[number] = text_hash, kinds
+            has_boxes = self.checkboxes.learn(number, text)
             tasks = [
                 task
-                for task in (read_tasks(text) if _has_any(kinds, operators) else ())
+                for task in (read_tasks(text) if has_boxes else ())
                 for kind in ("task-done" if task.is_done else "task-todo",)
                 if any(
                     kind.startswith(name) and test(SearchedTexts(task.text))
@@ -131,14 +118,10 @@ class TaskSearch:
     def _bodies(self, scopes: Sequence[NodeScope]) -> list[Any]:
         conditions, values = scope_conditions(scopes)
         return self._connection.execute(
-            "SELECT node.id, (SELECT text_hash FROM body WHERE body.node = node.id)"
+            "SELECT node.id"
             f" FROM node WHERE {' AND '.join(['state = 1', 'has_body', *conditions])}",
             values,
         ).fetchall()
-
-
-def _has_any(kinds: tuple[str, ...], operators: tuple[str, ...]) -> bool:
-    return any(kind.startswith(operators) for kind in kinds)
 
 
 def _order(found: FoundTask) -> tuple[bool, str, str, str, int]:

@@ -45,6 +45,10 @@ class WrittenTexts:
             return {name: each for name, each in shown.items() if name != "file"}
         return shown
 
+    @cached_property
+    def body(self) -> str:
+        return body_of(self._connection, self.number, self._node)
+
     def searched(self, *, with_names: bool, with_text: bool) -> SearchedTexts:
         """Return the properties, and the names and the text if they are asked for."""
         if with_text:
@@ -57,8 +61,7 @@ class WrittenTexts:
 
     @cached_property
     def _content(self) -> SearchedTexts:
-        texts = ["\n".join(self._lines)]
-        texts.append(body_of(self._connection, self.number, self._node))
+        texts = ["\n".join(self._lines), self.body]
         if self._node.type == "file":
             chunks = self._connection.execute(
                 "SELECT text FROM file_chunk WHERE node = ? ORDER BY first_term",

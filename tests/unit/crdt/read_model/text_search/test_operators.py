@@ -49,6 +49,24 @@ def test_the_excerpt_is_what_the_operator_matched(home, query, shown, line):
     assert (hit.highlight, hit.excerpt.location.line) == (shown, line)
 
 
+def test_a_note_without_tasks_is_read_again_only_after_a_change(home, monkeypatch):
+    """A new task is found at once, in the text and in a property."""
+    write(home, jobs="- [ ] sail", plain="Calm.", done="- [x] sail", other="Wind.")
+    assert keys(home, "task-todo:/sail/") == ["jobs"]
+    read, read_node = [], filters.read_node
+    monkeypatch.setattr(
+        filters, "read_node", lambda *e: read.append(e) or read_node(*e)
+    )
+
+    matching(home.reader, "task-todo:/sail/")
+    assert len(read) == 1
+
+    home.write(PutBody("plain", "- [ ] sail"))
+    home.write(PatchNode("other", metadata={"plan": "soon\n- [ ] sail"}))
+    assert sorted(keys(home, "task-todo:/sail/")) == ["jobs", "other", "plain"]
+    assert keys(home, "-task-todo:/sail/") == ["done"]
+
+
 def test_paths_that_were_tested_in_time_are_kept(home, monkeypatch):
     """The newest are tested first."""
     names = "a.png", "a" * 200 + "!", "aa"
