@@ -69,6 +69,40 @@ def test_a_note_takes_the_attachments_that_only_it_uses(shared):
     }
 
 
+def test_a_note_leaves_by_its_key_while_somebody_writes_in_it(shared):
+    """It does not stay shared, and each line that was stored follows it."""
+    ada, space = shared
+    save(ada, {"family/Log.md": "![[film.png]]\n", "family/film.png": "x" * 20_000_000})
+    wait_calm(ada)
+    api, stored = in_space(ada, space), []
+    log = node_path("Log")
+    wait_until(lambda: api.request("GET", f"{log}/files").document.get("items"))
+    is_over = threading.Event()
+
+    def write():
+        while not is_over.is_set():
+            edit = {"op": "append", "text": f"- entry {len(stored)} of the log"}
+            if api.request("POST", f"{log}/edits", {"edits": [edit]}).status != 204:
+                return
+            stored.append(edit["text"])
+
+    writer = threading.Thread(target=write)
+    writer.start()
+    try:
+        wait_until(lambda: stored)
+        personal = ada.api.get("/v1/spaces")["items"][0]["id"]
+        answer = api.request("POST", f"{log}/move", {"to": personal})
+    finally:
+        is_over.set()
+        writer.join()
+
+    assert answer.status == 200, answer
+    wait_until(lambda: files_of(ada).get("Log.md", "").splitlines()[2:] == stored)
+    wait_until(lambda: "Log.md" not in files_of(ada, "family"))
+    wait_calm(ada)
+    assert ada.api.get("/v1/conflicts")["items"] == []
+
+
 def test_a_note_that_is_moved_by_its_key_takes_them_too(shared):
     """The members lose only the picture that no other note embeds."""
     ada, space = shared

@@ -8,6 +8,7 @@ Rules of this file:
    its open conflicts and conflict copies, without the devices that wrote them.
 2. The copy is durable before the original goes to the trash, and an original that was
    changed meanwhile stays. The move is recorded first, so a kill in between is shown.
+   The exception is an edit that can follow into a personal file, as a late change.
 3. The copy gets keys that the target has never used, not even in its trash.
 4. A shared space does not keep the attachments that only the note used.
 """
@@ -69,6 +70,7 @@ from fractality_client.messages import Message, message_of
 from fractality_client.new_keys import END_BYTES, is_made_key, key_stem, new_thought_key
 
 if TYPE_CHECKING:
+    from daemon.notes.folders.graph.departures import NoteVersion
     from daemon.notes.link_tracking.vault_links import VaultLinks
     from daemon.notes.link_tracking.vault_names import PartFile
 
@@ -118,6 +120,8 @@ class _Map(msgspec.Struct, frozen=True):
     edges: Sequence[PutEdge]
     copies: Sequence[tuple[NodeKey, _Note]]
     """The conflict copies of the notes, each with the key of its original."""
+    version: NoteVersion | None
+    """The state of the first note's file, if it has one."""
 
     @property
     def with_copies(self) -> list[_Note]:
@@ -167,7 +171,8 @@ async def move_to_space(call: Call, body: MoveTarget) -> web.Response:
                 _successors, name, {e: keys[e] for e in (key, *(e.key for e in files))}
             )
         )
-    await _trash_original(source, found, begun, successors)
+    edits_follow = not target.is_shared and origin_of(copy) is not None
+    await _trash_original(source, found, begun, successors, edits_follow=edits_follow)
     if vault and before and after and before.part.vault == after.part.vault:
         from daemon.notes.link_tracking.vault_moves import MovedFile  # slow to load
 
@@ -187,11 +192,14 @@ async def _trash_original(
     copied: _Map,
     move: BegunMove,
     successors: Mapping[NodeKey, NoteRef],
+    *,
+    edits_follow: bool,
 ) -> None:
     to = "" if source.is_shared else move.target
+    trash = partial(_trash, edits_follow=edits_follow)
     try:
         await source.owner.run(
-            lambda e: _trash(e, copied, to, successors, source.wall_ms())
+            lambda e: trash(e, copied, to, successors, source.wall_ms())
         )
     except StoreError as error:
         message = Message(
@@ -224,6 +232,8 @@ async def _space(service: Service, space: str) -> AsyncIterator[Service]:
 
 
 def _read_map(replica: Replica, key: NodeKey) -> _Map | None:
+    from daemon.notes.folders.graph.departures import version_of  # slow to load
+
     node, index = visible_node(replica, key), replica.index
     if node is None:
         return None
@@ -246,6 +256,7 @@ def _read_map(replica: Replica, key: NodeKey) -> _Map | None:
             for copy, original in replica.read_store(copies_with_originals)
             if copy.type == OTHER_VERSION and index.keys.number(original.key) in nodes
         ],
+        version_of(replica, key),
     )
 
 
@@ -423,12 +434,26 @@ def _own_files(replica: Replica, copied: _Map) -> list[NodeKey]:
     ]
 
 
+def _is_only_edited(copied: _Map, now: _Map) -> bool:
+    """Whether nothing but the content of a note's file has changed."""
+
+    def rest(each: _Map) -> tuple[object, ...]:
+        first, *topics = each.notes
+        path = each.version and each.version.item
+        return path, first.files, topics, each.edges, each.copies
+
+    has_file = copied.version is not None and copied.version.content is not None
+    return has_file and rest(copied) == rest(now)
+
+
 def _trash(
     replica: Replica,
     copied: _Map,
     space: str,
     successors: Mapping[NodeKey, NoteRef],
     now_ms: int,
+    *,
+    edits_follow: bool = False,
 ) -> None:
     from daemon.notes.folders.graph.departures import departure_of, version_of  # slow
 
@@ -436,7 +461,7 @@ def _trash(
     now = _read_map(replica, key)
     if now is None:
         return
-    if now != copied:
+    if now != copied and not (edits_follow and _is_only_edited(copied, now)):
         raise ConflictError(_CHANGED)
     commands = [
         *(TrashMoved(copy.node.key, space) for _, copy in copied.copies),
@@ -446,7 +471,11 @@ def _trash(
         commands += (TrashMoved(each, space) for each in _own_files(replica, copied))
     departures: dict[NodeKey, Departure] = {}
     for each in successors.keys() & {each.key for each in commands}:
-        if version := version_of(replica, each):
+        if each == key and now != copied and (base := copied.version):
+            # The history may have joined this version with the typing around it.
+            left = departure_of(base, now_ms)
+            departures[each] = msgspec.structs.replace(left, content=base.content)
+        elif version := version_of(replica, each):
             departures[each] = departure_of(version, now_ms)
         elif node := any_node(replica, each):  # without a file, only the record is due
             departures[each] = Departure(incarnations(node), now_ms, "", b"")
