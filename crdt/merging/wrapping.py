@@ -215,7 +215,8 @@ def _joined(lines: Sequence[str]) -> str:
 def _wrapped(line: str, group: Sequence[_Paragraph]) -> Iterator[str]:
     """Wrap a line like the sides of its paragraph. Lines that they have stay."""
     sides = [each for each in group if each.version] or group
-    width = max(each.width for each in sides)
+    filled = [each for each in sides if len(each.lines) > 1]  # one line has no width
+    width = max(each.width for each in filled or sides)
     kept = {text.rstrip(): text for each in sides for text in each.lines[:-1]}
     prose, end = _prose(line).rstrip("\r\n"), line[len(line.rstrip("\r\n")) :]
     start = line[: len(line) - len(prose) - len(end)]

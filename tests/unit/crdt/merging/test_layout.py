@@ -91,6 +91,16 @@ def test_a_paragraph_that_is_only_wrapped_anew_takes_an_edit_or_a_deletion():
         assert merged[:3] == (narrow.replace("Above", "Over"), None, ())
 
 
+def test_a_long_line_that_one_side_wraps_gets_that_width():
+    """Both have edited it, and the other side has left it as one line."""
+    one, two = ROOF.replace("900", "950"), ROOF.replace("Monday", "a wet Monday")
+    both = two.replace("900", "950")
+
+    for merged in both_orders(f"{ROOF}\n", wrapped(one, 72), f"{two}\n"):
+        assert (merged.text.split(), merged.conflicts) == (both.split(), ())
+        assert max(map(len, merged.text.splitlines())) <= 72
+
+
 @pytest.mark.parametrize(
     "kept",
     [
