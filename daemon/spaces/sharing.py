@@ -102,7 +102,7 @@ async def plan_sharing(
             raise _outside("path")
         check_apart(folder, space.space if space else "new", foreign)
         vault = VaultFiles(root, [folder])
-        files = vault.below(path := vault.path_of(folder))
+        files, path = vault.to_share(folder), vault.path_of(folder)
         embedded = vault.embedded(files, path)
         copies = vault.places_in(path, embedded if with_embedded else ())
         return Crossing(vault, {e: e for e in files}, path, embedded, copies)

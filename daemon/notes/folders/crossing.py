@@ -10,6 +10,7 @@ Rules of this file:
 
 import posixpath
 from collections.abc import Collection, Iterable, Mapping
+from functools import cached_property
 from itertools import filterfalse
 from pathlib import Path
 from posixpath import basename
@@ -85,18 +86,31 @@ class VaultFiles:
     """The files of a vault and its shared folders, as the editor sees them."""
 
     def __init__(self, root: Path, shared: Iterable[Path] = ()) -> None:
-        """List them; `shared` are folders that may have no marker yet. This blocks."""
-        self._root, self._disk = root, disk_at(root)
+        """`shared` are folders that may have no marker yet. All methods block."""
+        self._root, self._disk, self._shared = root, disk_at(root), [*shared]
         self._disk.ignore.read()
-        self.paths: Final = {*self._disk.scan(is_synced)}
+
+    @cached_property
+    def paths(self) -> set[str]:
+        """The paths of all files. Sharing notes without embeds needs no such walk."""
+        root, paths = self._root, {*self._disk.scan(is_synced)}
         marked = [root / each for each in self._disk.ignore.rules.marked]
         if self._disk.ignore.rules.has_patterns:  # the scan skipped ignored folders
             marked = marked_folders(root)
-        for folder in {*shared, *marked}:
+        for folder in {*self._shared, *marked}:
             prefix = f"{self.path_of(folder)}/"
-            self.paths.difference_update(self.below(prefix[:-1]))
-            self.paths.update(prefix + each for each in files_to_share(folder))
-        self._index = index_of(self.paths)
+            paths = {each for each in paths if not each.startswith(prefix)}
+            paths.update(self.to_share(folder))
+        return paths
+
+    @cached_property
+    def _index(self) -> NoteIndex:
+        return index_of(self.paths)
+
+    def to_share(self, folder: Path) -> list[str]:
+        """Return the paths of the files that sharing a folder would sync."""
+        prefix = self.path_of(folder)
+        return sorted(f"{prefix}/{each}" for each in files_to_share(folder))
 
     def path_of(self, file: Path) -> str:
         """Return the path of a file in the vault."""

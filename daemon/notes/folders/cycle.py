@@ -348,7 +348,9 @@ class FolderCycle:
         self._withhold_unknown()
         self._graph.join(self._disk)
         stored = self._graph.load()
-        if self._graph.ledger is not None:
+        # If only the ignore rules have changed, the ledger and the nodes are current.
+        is_running = self._is_begun
+        if self._graph.ledger is not None and not is_running:
             self._graph.ledger.follow(stored)
         for entry in filter(None, map(self._writes.after_kill, stored)):
             baseline.put(entry, is_stored=True)
@@ -361,8 +363,11 @@ class FolderCycle:
         self._files.is_folding = self._disk.is_folding()
         self._writes.permissions.begin()
 
-        keys = {*self._graph.all_keys(), *baseline.entries, *self._nodes.visible}
-        self._learn(keys)
+        keys = {*baseline.entries, *self._nodes.visible}
+        keys.update(() if is_running else self._graph.all_keys())
+        # Only a note without a file has a path that depends on the shared folders.
+        nodes = self._nodes.visible.values() if is_running else ()
+        self._learn(keys - {each.key for each in nodes if not each.is_new})
         self._waiting = dict.fromkeys(keys, "")
         # After a crash, it may be unknown which nodes still match their files.
         for group in in_groups([*filter(self._is_doubtful, baseline.entries.values())]):

@@ -12,6 +12,7 @@ from crdt.replica.commands import source_items
 from crdt.replica.erasing.erasures import ScrubState
 from crdt.store.erasures import ErasureKind
 from crdt.yjs.document import BodyDocument
+from daemon.formats.ignore_rules import IGNORE_FILE
 from daemon.formats.markdown import links
 from daemon.formats.markdown.parse_cache import clear_parse_caches
 from daemon.notes.links.deriving import Deriver
@@ -38,6 +39,7 @@ BOUNDS = {
     "replace: receiver": (49, 0, 1, 1, 0, 0),
     "rename: sender": (26, 0, 0, 0, 0, 0),
     "rename: receiver": (19, 0, 0, 0, 0, 0),
+    "new ignore rules": (0.5, 0, 0, 0, 0, 0),
 }
 
 
@@ -90,6 +92,7 @@ def test_the_work_for_one_note_is_bounded(two):
 
     assert phone.read() == laptop.read()
     assert "new [[" in phone.read()["b/Note 0.md"]
+    step("new ignore rules", phone, lambda: phone.write(IGNORE_FILE, "c/\n"))
     assert {
         name: work[name]
         for name, bounds in BOUNDS.items()

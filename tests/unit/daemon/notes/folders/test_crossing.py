@@ -42,3 +42,11 @@ def test_a_copied_attachment_is_numbered_unless_its_bytes_are_there(vault):
 
     names = [each.removeprefix("work/attachments/") for each in places.values()]
     assert names == ["scan 1.png", "scan 2.png", "scan.png"]
+
+
+def test_notes_without_embeds_are_shared_without_a_walk_of_the_vault(vault):
+    """The work follows the folder's size."""
+    files = VaultFiles(vault, [vault / "work"])
+
+    assert files.embedded(files.to_share(vault / "work"), "work") == []
+    assert "paths" not in vars(files)
