@@ -2,6 +2,8 @@
 
 import os
 import subprocess
+import sys
+from tempfile import TemporaryFile
 
 import pytest
 
@@ -10,10 +12,10 @@ from crdt.merging.merge_check import doubtful_lines
 
 def git_merge(base: str, one: str, two: str) -> str | None:
     """Return what git merges, None if it has a conflict."""
-    if not hasattr(os, "memfd_create"):
-        pytest.skip("needs git, and the files in memory of Linux")
-    files = [os.memfd_create("text") for _ in range(3)]
-    try:
+    if sys.platform != "linux":
+        pytest.skip("needs git, and the /proc of Linux")
+    with TemporaryFile() as first, TemporaryFile() as common, TemporaryFile() as second:
+        files = [each.fileno() for each in (first, common, second)]
         for file, text in zip(files, (one, base, two), strict=True):
             os.write(file, text.encode())
         done = subprocess.run(
@@ -24,9 +26,6 @@ def git_merge(base: str, one: str, two: str) -> str | None:
             capture_output=True,
             check=False,
         )
-    finally:
-        for file in files:
-            os.close(file)
     assert 0 <= done.returncode < 128, done.stderr
     return None if done.returncode else done.stdout.decode()
 
