@@ -5,11 +5,13 @@ import { usePolling } from "../api/polling.ts";
 import type { DuplicateChoice } from "../api/schema.ts";
 import { canEdit } from "../api/spaces.ts";
 import { useVault } from "../api/whole_vault.ts";
+import { onDemand } from "../shell/on_demand.tsx";
 import { Button, SharedSign } from "../shell/pieces.tsx";
 import { addressIn } from "../shell/route.ts";
 import { tellUndoable } from "../shell/undo.ts";
 import { texts } from "../texts/texts.ts";
-import { Version } from "./version.tsx";
+
+const Version = onDemand(async () => (await import("./version.tsx")).Version);
 
 const words = texts.duplicate;
 const SIDES = [

@@ -20,6 +20,7 @@ import { type Arrow, inMap, inOutline } from "./navigation.ts";
 import { Outline } from "./outline.tsx";
 import { isSelected, selectRange, selectSibling, toggleSelected } from "./selecting.ts";
 import { loadFonts } from "./sizes.ts";
+import "./styles.ts";
 import { words } from "./texts.ts";
 import { topicOf } from "./tree.ts";
 import { isOutline, type View } from "./view.ts";

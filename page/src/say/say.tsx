@@ -7,7 +7,7 @@ import { phone } from "../api/companion.ts";
 import type { NamedList, NodeDocument } from "../api/schema.ts";
 import type { SpaceId, NodeRef } from "../api/space.ts";
 import { useAnswer } from "../api/use_answer.ts";
-import { Tell } from "../posting/tell.tsx";
+import { Tell } from "../posting/load_tell.ts";
 import { focusTask, TaskList } from "../queries/task_list.tsx";
 import { isNarrow } from "../shell/beside.ts";
 import { isComposing } from "../shell/composing.ts";
