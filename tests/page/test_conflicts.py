@@ -1,10 +1,12 @@
 """A note shows its conflicts until the person has settled them."""
 
+import segno
 from playwright.sync_api import expect
 
 from tests.compat.programs import TODAY
 from tests.support.daemons.browser import NARROW, barriers, keep_picture, signed_in
-from tests.support.daemons.daemons import serving
+from tests.support.daemons.daemons import serving, wait_until
+from tests.support.daemons.device_groups import devices, wait_in_step
 from tests.system.test_conflicts import contradict
 
 
@@ -21,7 +23,7 @@ def test_a_banner_offers_either_side(browser, tmp_path):
         assert barriers(page) == []
         keep_picture(page, "conflict")
 
-        banner.get_by_role("button", name="Keep the second").click()
+        banner.get_by_role("button", name="Keep the second").dblclick()  # counts once
         expect(banner).to_contain_text("room 45")
         text = page.locator(".cm-content")
         expect(text).to_contain_text("600")
@@ -97,3 +99,35 @@ def test_a_conflict_copy_can_replace_its_original(browser, tmp_path):
         expect(page.locator(".conflict, .conflicts-card")).to_have_count(0)
         expect(page.get_by_text("[1, 3]")).to_be_visible()
         assert daemon.api.get("/v1/status")["other_versions"] == []
+
+
+def test_a_conflict_of_pictures_shows_both_with_their_devices(browser, tmp_path):
+    """Each device has replaced the picture while they were apart."""
+
+    def draw(name, colour):
+        segno.make(colour).save(tmp_path / name / "map.png", scale=6, dark=colour)
+
+    def replace(api, name, colour):
+        before = api.get("/v1/nodes/map.png")["metadata"]
+        draw(name, colour)
+        wait_until(lambda: api.get("/v1/nodes/map.png")["metadata"] != before)
+
+    with devices(tmp_path, "laptop", "tablet") as both:
+        for each, name in zip(both, "ab", strict=True):
+            (tmp_path / name).mkdir()
+            draw(name, "black")
+            added = {"path": str(tmp_path / name), "source": "vault"}
+            assert each.api.request("POST", "/v1/notes-folders", added).status < 300
+            wait_until(lambda: both[1].api.get("/v1/nodes", type="file")["items"])
+        wait_in_step(*both)
+        both[0].api.request("POST", "/v1/sync", {"paused": True})
+        replace(both[0].api, "a", "red")
+        replace(both[1].api, "b", "blue")
+        both[0].api.request("POST", "/v1/sync", {"paused": False})
+        with signed_in(browser, both[0].api) as page:
+            page.get_by_role("region", name="Conflicts").get_by_role("link").click()
+            sides = page.locator(".conflict figure")
+            for name in ("laptop", "tablet"):
+                picture = sides.filter(has_text=name).get_by_role("img")
+                expect(picture).to_have_js_property("naturalWidth", 114)
+            keep_picture(page, "conflict-pictures")
