@@ -43,7 +43,7 @@ _TIME: Final = ".fractality/time"
 """[first digits of the SHA-256 of a file, when it got these bytes]."""
 FORMER: Final = ".fractality/former"
 """The `item_tag` of each of a node's recent previous paths."""
-_FOLLOWED: Final = ".fractality/followed"
+FOLLOWED: Final = ".fractality/followed"
 """The `item_tag` of a node's path, and of those that it left only with its folder."""
 _DISPLACED: Final = ".fractality/displaced"
 """The `item_tag` of a path that a node got because another one had its former path."""
@@ -201,14 +201,14 @@ def with_former_items(items: Iterable[str]) -> Metadata:
 def as_followed(before: Metadata, item: str) -> Metadata:
     """Return the metadata that record a new `item` as due to a folder's rename."""
     tags = item_tag(item), item_tag(item_in(before) or ""), *folder_renames(before)
-    return {_FOLLOWED: [*tags[:_MOST_FOLLOWED]]}
+    return {FOLLOWED: [*tags[:_MOST_FOLLOWED]]}
 
 
 def folder_renames(metadata: Metadata) -> tuple[str, ...]:
     """Return the `item_tag` of the items that a node has left only because a folder
     around it was renamed or moved. Any other rename or move empties the list.
     """
-    tags = _tags(metadata, _FOLLOWED)
+    tags = _tags(metadata, FOLLOWED)
     is_current = tags and tags[0] == item_tag(item_in(metadata) or "")
     return (*tags[1:],) if is_current else ()
 
@@ -238,7 +238,7 @@ def has_only_followed(before: Metadata, after: Metadata) -> bool:
     """Whether a node's metadata differ by nothing but renames of its folders."""
 
     def without_path(metadata: Metadata) -> Metadata:
-        names = FORMER, _FOLLOWED, _MADE
+        names = FORMER, FOLLOWED, _MADE
         rest = {name: e for name, e in metadata.items() if not name.startswith(names)}
         return rest | {ORIGIN: metadata[ORIGIN] | {"item": ""}}
 

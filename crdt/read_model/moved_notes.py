@@ -9,6 +9,7 @@ from crdt.graph.ancestry import ANCESTRY
 from crdt.graph.moves import MOVES, Move, records_in
 from crdt.graph.origin import (
     ERASURE_UNDONE,
+    FOLLOWED,
     FORMER,
     FORWARDED,
     MOVED,
@@ -74,7 +75,10 @@ def changed_after_move(connection: apsw.Connection, after: int | None) -> list[N
     It reads the feed of changes `after` a sequence; None means all nodes.
     """
     was_moved = f"(instr(metadata, '\"{MOVED}\":') OR NOT ({NOT_ERASED}))"
-    where = f"{was_moved} AND (+state = {VISIBLE} OR +changed_by != {OWN_DEVICE})"
+    is_changed = f"+state = {VISIBLE} OR +changed_by != {OWN_DEVICE}"
+    if after is not None:  # this device trashes one again that has followed its folder
+        is_changed += f" OR instr(metadata, '\"{FOLLOWED}\":')"
+    where = f"{was_moved} AND ({is_changed})"
     return [each.key for each in _in_feed(connection, where, after)]
 
 

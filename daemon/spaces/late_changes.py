@@ -58,6 +58,7 @@ from daemon.notes.folders.graph.departures import (
     version_of,
     with_known_lines,
 )
+from daemon.notes.folders.graph.twins import keep_taken_out
 from daemon.notes.folders.in_owner import in_groups
 from daemon.notes.folders.note_paths import marked_path
 from daemon.notes.imports.renames import is_other_note
@@ -160,6 +161,13 @@ class LateChanges:
         due.update(await space.owner.run(changed))
         for keys in in_groups(sorted(due)):
             notes = await space.owner.run(partial(self._read, name, keys))
+            if outside := {
+                each.key: (each.departure, each.now.item)
+                for each in notes
+                if each.now.node.deleted_ms is not None and _new_path(each) is None
+            }:
+                keep = partial(keep_taken_out, moved=outside, now_ms=space.wall_ms())
+                await space.owner.run(keep)
             unsettled = await self._forward(notes, spaces)
             for each in notes:
                 await self._join(each, spaces)

@@ -114,6 +114,7 @@ class VaultFolders:
                 and (to := await find_renamed(self._personal, space, folder))
             ):
                 await self._relocate(space, folder, to, bool)
+                self._personal.notes_folders.scan()  # it may miss files that are there
         ended = set[str]()
         for each in self._person.pending_unshares():
             if each.space != space_id:

@@ -346,7 +346,7 @@ class FolderCycle:
         self._guard.gone = None
         self._disk.settings.follow(self._graph.share_settings)
         self._withhold_unknown()
-        self._graph.join(self._disk)
+        self._graph.join(self._disk, self._vault().elsewhere)
         stored = self._graph.load()
         # If only the ignore rules have changed, the ledger and the nodes are current.
         is_running = self._is_begun
@@ -462,8 +462,8 @@ class FolderCycle:
             self._postpone(files, keys)
             return False
 
-        neighbours = self._deps.others.neighbours() if self._deps.others else ()
-        vault = VaultScan(self._disk, self._graph, self.activity, neighbours)
+        self._update_states(e for e, file in files.items() if file is None)
+        vault = self._vault()
         verdicts = self._match(files, vault)
         has_left = verdicts.are_displaced and verdicts.crossed
         if not has_left and self._take_late_saves(files, keys, vault):
@@ -501,6 +501,26 @@ class FolderCycle:
 
         self._apply(actions, files, keys, is_read_only=known.is_read_only)
         return decision is GuardDecision.ALLOW or bool(actions)
+
+    def _vault(self) -> VaultScan:
+        neighbours = self._deps.others.neighbours() if self._deps.others else ()
+        return VaultScan(self._disk, self._graph, self.activity, neighbours)
+
+    def _update_states(self, missing: Iterable[str]) -> None:
+        """Let the deletion of a file that has followed a rename count as the later act.
+
+        A rename changes a note's state, which its entry gets only in the next round.
+        """
+        entries = (self._baseline.entries[e] for e in self._baseline.keys_at(missing))
+        renamed = [
+            each
+            for each in entries
+            if (node := self._nodes.visible.get(each.node)) and not node.conflicts
+            if each.state and each.item == node.item and self._is_doubtful(each)
+        ]
+        for group in in_groups(renamed):
+            for entry in self._graph.unchanged(group):
+                self._baseline.put(entry)
 
     def _awaits_other_spaces(self) -> bool:
         """Whether a missing file may be in the folder of a space that is not open."""

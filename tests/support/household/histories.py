@@ -220,8 +220,8 @@ class History:
         ]
         return (last or self.bases) + [e.after for e in changes if e not in own]
 
-    def rival_paths(self, person):
-        """Return the paths of the acts that rightly win over a concurrent move.
+    def rival_places(self, person):
+        """Return the places of the acts that rightly win over a concurrent move.
 
         That is a rename of the moved folder, or an edit that stayed behind with a
         `person` whose partner has then taken the moved note away.
@@ -238,7 +238,7 @@ class History:
             return is_taken and is_left
 
         return {
-            edit.after.path
+            edit.after.place
             for edit, move in product(self.edits_of(person), moves)
             if not edit.is_in_sequence_with(move) and wins(edit, move)
         }
@@ -287,7 +287,12 @@ class History:
         )
 
     def _changes_readers(self, move, other):
-        """Whether a move would give an edit new readers, or take a member's edit."""
+        """Whether a move would give an edit new readers, or take a member's edit; or
+        whether a note is shared with its folder while it is taken out of that.
+        """
+        if move.before is move.after and move.is_shared and not move.was_shared:
+            if other.changes("top") and not other.is_shared:
+                return True
         last = [each for each in self.edits if each.computer == move.computer][-1]
         is_across = move.was_shared and move.is_shared and move.changes("top")
         is_same = move.was_shared in (move.is_shared, last.is_shared)

@@ -152,7 +152,7 @@ def _check_place(history, found, file):
     owner = found.owner(file)
     if file in found.set_aside and history.missed_sharing(file):
         return
-    if file.path in history.rival_paths(owner):
+    if file.place in history.rival_places(owner):
         return
     places = history.last_versions("place", owner)
     is_placed = file.place in {each.place for each in places} or all(

@@ -431,7 +431,13 @@ class Model:
         if origin is not None:
             for base in history.bases[:1]:
                 after = next((e for e in files if e.person == base.person), None)
-                origin.edits.append(Edit(base.person + ALL_COMPUTERS, base, after))
+                edit = Edit(base.person + ALL_COMPUTERS, base, after)
+                if after is None:  # the space never had the edits of a deleted copy
+                    own = (e for e in origin.edits_of(base.person) if not e.is_shared)
+                    edit.undecided = frozenset().union(
+                        *(e.added | e.removed for e in own)
+                    )
+                origin.edits.append(edit)
         else:
             tops = {each.top for each in history.versions}
             for folder in sorted(tops & self.unsteady - self._shared_folders)[:1]:

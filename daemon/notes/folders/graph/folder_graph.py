@@ -12,6 +12,7 @@ from collections.abc import (
     Iterable,
     Mapping,
     Sequence,
+    Set,
 )
 from functools import partial
 from itertools import filterfalse
@@ -87,6 +88,7 @@ from daemon.notes.folders.graph.resuming import Resumption, is_behind
 from daemon.notes.folders.in_owner import InOwner, in_groups
 from daemon.notes.folders.ledger.frames import LedgerFrame
 from daemon.notes.folders.ledger.ledger import FolderLedger
+from daemon.notes.folders.match.evidence import identities
 from daemon.notes.folders.note_paths import is_synced, item_at
 from daemon.notes.folders.notes_disk import NotesDisk
 from daemon.notes.folders.plan.actions import GiveItem
@@ -155,8 +157,11 @@ class FolderGraph:
         gone = [key for key, each in unsaved.items() if each is None]
         self.save([*filter(None, unsaved.values())], gone=gone)
 
-    def join(self, disk: NotesDisk) -> None:
-        """Find the baseline of a folder that is new or was away."""
+    def join(self, disk: NotesDisk, elsewhere: Callable[[], Set[object]]) -> None:
+        """Find the baseline of a folder that is new or was away.
+
+        `elsewhere` returns the `identities` of the files in other spaces' folders.
+        """
         if self._settings.is_joining:
             if self._settings.is_founding:
                 self.namesakes.announce(is_read=False)
@@ -164,6 +169,10 @@ class FolderGraph:
         if self._settings.restores_missing:
             # Like formerly ignored files, these are written again unless renamed.
             missing = [each for each in self.load() if not disk.mark(each.path)]
+            if missing and (moved := elsewhere()):
+                missing = [
+                    e for e in missing if moved.isdisjoint(identities(e.path, e.file))
+                ]
             self.save(
                 [replace(e, file=IGNORED, planned=None) for e in missing if e.digest],
                 gone=[each.node for each in missing if not each.digest],

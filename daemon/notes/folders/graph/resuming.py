@@ -53,6 +53,8 @@ from daemon.notes.folders.notes_disk import NotesDisk
 def is_behind(frame: LedgerFrame, replica: Replica) -> bool:
     """Whether a store lacks envelopes of a frame that other devices can give it."""
     vector = replica.vector
+    if replica.is_shared and frame.vector and not vector:
+        return True  # others have them, though the ledger has not heard so
     for device, count in replica.roster.counted(frame.elsewhere).items():
         member = replica.roster.member(device)
         cut = member.accepted_through if member and member.is_removed else count

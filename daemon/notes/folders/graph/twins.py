@@ -6,15 +6,15 @@ other one moves to a personal folder beside it, so its text is neither lost nor 
 
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
-from functools import partial
+from functools import cache, partial
 from itertools import filterfalse
 from pathlib import Path
 
 import msgspec
 from msgspec.structs import replace
 
-from crdt.graph.commands import Executable, SetOrigin, TrashMoved
-from crdt.graph.origin import MOVED, item_in, moved_to, origin_of
+from crdt.graph.commands import Executable, Revive, SetOrigin, TrashMoved
+from crdt.graph.origin import MOVED, has_left, item_in, moved_to, origin_of
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import visible_node
@@ -39,6 +39,7 @@ from daemon.notes.folders.graph.first_meetings import past_contents
 from daemon.notes.folders.graph.shown_notes import ShownNotes
 from daemon.notes.folders.notes_disk import disk_at
 from daemon.notes.links.placeholders import unneeded
+from daemon.notes.moving.folder_tree import is_within
 
 
 class SharedPath(msgspec.Struct, frozen=True):
@@ -137,6 +138,34 @@ def clear_twins(
     edges = (each for number in moved for each in index.edges.outgoing(number))
     targets = {index.keys.key(index.edges.targets[each]) for each in edges}
     replica.apply(unneeded(replica, targets), now_ms, UNDO_REQUEST)
+
+
+def keep_taken_out(
+    replica: Replica, moved: Mapping[NodeKey, tuple[Departure, str]], now_ms: int
+) -> None:
+    """Restore the trashed twins that a person has meanwhile moved out with a subfolder.
+
+    `moved` has the departure and the present item of each. They stay in the trash if
+    they have only followed a rename of the whole folder.
+    """
+    trashed = replica.read_store(moved_nodes)
+    items = [item_in(each.metadata) or "" for each in trashed if moved_to(each)]
+
+    @cache
+    def is_renamed(source: str, folder: str, to: str) -> bool:
+        keys = replica.read_store(partial(keys_below, source=source, folder=to))
+        there = filter(None, (visible_node(replica, key) for key in keys))
+        return all(map(has_left, there)) or not any(is_within(e, folder) for e in items)
+
+    commands: list[Executable] = []
+    for node in trashed:
+        if node.key in moved and moved_to(node) and (origin := origin_of(node)):
+            departure, item = moved[node.key]
+            folder = departure.shared_folder
+            to = item.removesuffix(departure.item.removeprefix(folder))
+            if to == item or not is_renamed(origin.source, folder, to):
+                commands.append(Revive(node.key))
+    replica.apply(commands, now_ms, UNDO_REQUEST)
 
 
 def _departure(

@@ -1,6 +1,6 @@
 """Reads note texts and other spaces' folders from the disk, as the matcher asks."""
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 from typing import Final, Protocol
@@ -16,7 +16,7 @@ from daemon.notes.folders.apply.late_saves import SaveOutcome
 from daemon.notes.folders.baseline import Baseline
 from daemon.notes.folders.graph.folder_graph import FolderGraph
 from daemon.notes.folders.in_owner import InOwner
-from daemon.notes.folders.match.evidence import OtherFolder
+from daemon.notes.folders.match.evidence import OtherFolder, identities
 from daemon.notes.folders.note_paths import is_synced
 from daemon.notes.folders.notes_disk import NotesDisk, disk_at
 from daemon.notes.folders.plan.actions import (
@@ -44,7 +44,11 @@ class _Recent[Value]:
 
     def all(self) -> set[Value]:
         """Return them. Any thread may call it."""
-        return {each for _, values in self._recent() for each in values}
+        return {each for _, each in self}
+
+    def __iter__(self) -> Iterator[tuple[int, Value]]:
+        """Yield each with its time, the latest last."""
+        return ((ms, each) for ms, values in self._recent() for each in values)
 
     def _recent(self) -> list[tuple[int, list[Value]]]:
         since_ms = self._awake_ms() - _RECENT_MS
@@ -59,8 +63,8 @@ class FolderActivity:
     ) -> None:
         self._disk, self._awake_ms, self._began_ms = disk, awake_ms, awake_ms()
         self.baseline: Final = baseline
-        self.arrivals: Final = _Recent[str](awake_ms)
-        """The paths of the new files that it has read."""
+        self.arrivals: Final = _Recent[str | int](awake_ms)
+        """The paths and inodes of the new files that it has read."""
         self.new_files: Final = _Recent[FileMark](awake_ms)
         self.removed: Final = _Recent[FileMark](awake_ms)
         self.successors: Final = _Recent[tuple[str, str]](awake_ms)
@@ -72,9 +76,9 @@ class FolderActivity:
 
     def record(self, actions: Sequence[FileAction], files: Scanned) -> None:
         """Record `actions` on the scanned `files`, before they are applied."""
-        self.arrivals.add(
-            e.path for e in actions if isinstance(e, TakeFile) and e.node is None
-        )
+        paths = [e.path for e in actions if isinstance(e, TakeFile) and e.node is None]
+        inodes = (file.mark.inode for path in paths if (file := files.get(path)))
+        self.arrivals.add((*paths, *filter(None, inodes)))
         new = (e for at, e in files.items() if e and at not in self.baseline.paths)
         self.new_files.add(each.mark for each in new if each.mark.inode)
         entries = self.baseline.entries
@@ -155,9 +159,28 @@ class VaultScan:
         return {}
 
     def visited(self) -> dict[int, FileMark]:
-        """Return the files that have just been new in another space, by inode."""
+        """Return the files that have just been new in another space, by inode.
+
+        A file that has been new here since then has moved in, and has not returned.
+        """
         active = filter(None, (each.activity for each in self.neighbours))
-        return {mark.inode: mark for each in active for mark in each.new_files.all()}
+        found = {mark.inode: (ms, mark) for e in active for ms, mark in e.new_files}
+        for ms, mark in self._activity.new_files:
+            if mark.inode in found and found[mark.inode][0] < ms:
+                del found[mark.inode]
+        return {inode: mark for inode, (_, mark) in found.items()}
+
+    def elsewhere(self) -> set[object]:
+        """Return the `identities` of the files in the folders of other spaces, also of
+        those subfolders that no space syncs yet.
+        """
+        inner = (Path(self._disk.path, e) for e in self._disk.ignore.rules.marked)
+        found = set[object]()
+        for folder in {*inner, *(Path(each.path) for each in self.neighbours)}:
+            with suppress(FolderFaultError):
+                marks = disk_at(folder).scan(is_synced).items()
+                found.update(e for at, mark in marks for e in identities(at, mark))
+        return found
 
     def without_moved_in(self, files: Scanned) -> Scanned:
         """Return the `files` that exist, except those that another space has synced:
@@ -172,10 +195,10 @@ class VaultScan:
 
     def _scanned(self, folder: Neighbour) -> OtherFolder:
         marks, activity = disk_at(Path(folder.path)).scan(is_synced), folder.activity
-        new = set[str]()
+        new, arrivals = set[str](), activity.arrivals.all() if activity else set()
         with suppress(StoreError):  # its space is closing
-            settled = folder.synced() - (activity.arrivals.all() if activity else set())
-            new = marks.keys() - settled
+            new = marks.keys() - folder.synced()
+            new.update(at for at, e in marks.items() if arrivals & {at, e.inode})
         found = self._activity.successors.all()
         return OtherFolder(
             folder.path,
