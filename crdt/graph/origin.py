@@ -9,6 +9,8 @@ Rules of this file:
 import hashlib
 import posixpath
 from collections.abc import Iterable
+from itertools import permutations, takewhile
+from operator import eq
 from typing import Final
 
 import msgspec
@@ -231,6 +233,18 @@ def joined_path(base: str, one: str, two: str) -> str | None:
     for moved, renamed in ((one, two), (two, one)):
         if (posixpath.basename(moved), posixpath.dirname(renamed)) == (name, folder):
             return posixpath.join(posixpath.dirname(moved), posixpath.basename(renamed))
+    return None
+
+
+def joined_folders(base: str, one: str, two: str) -> str | None:
+    """Return the path with both changes of `base`, if one side renamed or moved a
+    folder, and the other renamed a folder inside that; else None.
+    """
+    old = base.split("/")
+    for outer, inner in permutations((one.split("/"), two.split("/"))):
+        kept = len([*takewhile(bool, map(eq, old[::-1], outer[::-1], strict=False))])
+        if kept and len(inner) == len(old) and inner[:-kept] == old[:-kept] != []:
+            return "/".join(outer[:-kept] + inner[-kept:])
     return None
 
 

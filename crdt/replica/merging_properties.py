@@ -3,6 +3,7 @@
 Only the device whose value lost does this, so it is done once.
 """
 
+from collections.abc import Container
 from typing import Any
 
 import msgspec
@@ -11,7 +12,10 @@ from crdt.errors import InvalidError
 from crdt.graph.limits import check_metadata
 from crdt.graph.origin import (
     ORIGIN,
+    folder_renames,
     is_program_name,
+    item_tag,
+    joined_folders,
     joined_path,
     origin_of,
     shown_metadata,
@@ -39,7 +43,9 @@ def merge_properties(
                 conflicts[name] = own
             continue
         if is_program_name(name):
-            values[name] = _merged_origin(base, present, own)
+            values[name] = _merged_origin(
+                base, present, own, folder_renames(node.metadata)
+            )
             continue
         if name == node.type == "file":  # its hash and its size belong together
             # A notes folder that has the file resolves the conflict, and may merge.
@@ -93,8 +99,11 @@ def _with(metadata: Metadata, values: dict[str, Any]) -> Metadata:
     return {n: each for n, each in (metadata | values).items() if each is not ABSENT}
 
 
-def _merged_origin(base: Any, present: Any, own: Any) -> Any:
-    """Return the three-way merge of a note's origin: its path and its file format."""
+def _merged_origin(base: Any, present: Any, own: Any, followed: Container[str]) -> Any:
+    """Return the three-way merge of a note's origin: its path and its file format.
+
+    `followed` are the `folder_renames` that led to the present path.
+    """
     if not isinstance(present, dict) or not isinstance(own, dict):
         return present
     base = base if isinstance(base, dict) else {}
@@ -105,6 +114,8 @@ def _merged_origin(base: Any, present: Any, own: Any) -> Any:
     items = [each.get("item") for each in (base, present, own)]
     is_in_source = base.get("source") == merged.get("source")
     if is_in_source and all(isinstance(each, str) for each in items):
-        merged["item"] = joined_path(*map(str, items)) or merged["item"]
+        paths = [*map(str, items)]
+        nested = item_tag(paths[0]) in followed and joined_folders(*paths)
+        merged["item"] = joined_path(*paths) or nested or merged["item"]
     merged["front"] = merge_fronts(*map(_front, (base, present, own))).text or None
     return {name: each for name, each in merged.items() if each is not None}

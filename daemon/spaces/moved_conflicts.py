@@ -13,6 +13,7 @@ Rules of this file:
 
 from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
+from itertools import chain
 
 import msgspec
 from msgspec.structs import replace
@@ -147,8 +148,21 @@ def _records(
             continue
         kind, part = records[name].kind, records[name].part
         conflict = _crossing(found, relinked if part == "text" else {})
-        if (record := parts[part].record(conflict, kind, part)) is not None:
-            yield record
+        for each in (conflict, _with_lines_between(conflict, after)):
+            if (record := parts[part].record(each, kind, part)) is not None:
+                yield record
+                break
+
+
+def _with_lines_between(conflict: TextConflict, lines: Sequence[str]) -> TextConflict:
+    """Widen a conflict whose lines a merge has parted by some of the other `lines`."""
+    own, sides = lines_of(conflict.passage), [*map(lines_of, conflict.sides)]
+    if not own or any(lines.count(e) != 1 or e not in own for e in chain(own, *sides)):
+        return conflict
+    places = [*map(lines.index, own)]
+    span = lines[min(places) : max(places) + 1]
+    one, two = ("".join(e for e in span if e in side or e not in own) for side in sides)
+    return conflict._replace(passage="".join(span), sides=(one, two))
 
 
 def _crossing(conflict: TextConflict, relinked: Mapping[str, str]) -> TextConflict:

@@ -290,9 +290,9 @@ class History:
         """Whether a move would give an edit new readers, or take a member's edit; or
         whether a note is shared with its folder while it is taken out of that.
         """
-        if move.before is move.after and move.is_shared and not move.was_shared:
-            if other.changes("top") and not other.is_shared:
-                return True
+        is_sharing = move.before is move.after and move.is_shared > move.was_shared
+        if is_sharing and other.changes("top") and not other.is_shared:
+            return True
         last = [each for each in self.edits if each.computer == move.computer][-1]
         is_across = move.was_shared and move.is_shared and move.changes("top")
         is_same = move.was_shared in (move.is_shared, last.is_shared)

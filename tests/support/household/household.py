@@ -274,7 +274,7 @@ class Household:
         one.scan()
         with self.editing(one):
             yield
-        if not one.is_on or one.is_full or one.is_resuming:
+        if not one.is_on or one.is_full or one.is_resuming or one.is_revoked:
             self.model.forget_unread(one.name)
 
     def repair(self):

@@ -52,11 +52,13 @@ from daemon.notes.folders.notes_disk import NotesDisk
 
 def is_behind(frame: LedgerFrame, replica: Replica) -> bool:
     """Whether a store lacks envelopes of a frame that other devices can give it."""
-    vector = replica.vector
-    if replica.is_shared and frame.vector and not vector:
-        return True  # others have them, though the ledger has not heard so
-    for device, count in replica.roster.counted(frame.elsewhere).items():
-        member = replica.roster.member(device)
+    vector, roster = replica.vector, replica.roster
+    # A frame can precede all acknowledgements, so these cases do not depend on them.
+    is_empty = replica.is_shared and bool(frame.vector) and not vector
+    if is_empty or frame.vector.keys() - roster.members.keys() - {frame.device}:
+        return True
+    for device, count in roster.counted(frame.elsewhere).items():
+        member = roster.member(device)
         cut = member.accepted_through if member and member.is_removed else count
         if vector.get(device, 0) < min(count, cut or 0):
             return True

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator
 from posixpath import basename, split
 
-from crdt.graph.origin import item_tag, joined_path
+from crdt.graph.origin import item_tag, joined_folders, joined_path
 from crdt.ids import NodeKey
 from daemon.formats.markdown.notes import SUFFIX
 from daemon.notes.folders.note_paths import (
@@ -53,12 +53,15 @@ def item_after_move(
     """Return the new item of a node whose file went from `former` to `item`, if any.
 
     A concurrent change of the node's path wins, unless one side changed the folder and
-    the other the name, or the node has only followed its folder.
+    the other the name, or the node has only followed its folder. The renames of two
+    nested folders both hold.
     """
     if node.item == former:
         return item
-    is_stronger = not with_folder and item_tag(former) in node.folder_renames
-    return joined_path(former, item, node.item) or (item if is_stronger else None)
+    joined = joined_path(former, item, node.item)
+    if joined or item_tag(former) not in node.folder_renames:
+        return joined
+    return joined_folders(former, item, node.item) if with_folder else item
 
 
 def renamed_nodes(known: Known, touched: Iterable[NodeKey]) -> Iterator[NodeRenamed]:

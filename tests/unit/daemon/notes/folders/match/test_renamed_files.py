@@ -475,6 +475,24 @@ def test_a_rename_that_arrives_after_the_plan_is_not_overwritten(
 
 @pytest.mark.parametrize("is_read_first", [False, True])
 @pytest.mark.parametrize("order", [1, -1])
+def test_the_renames_of_two_nested_folders_both_hold(two, order, is_read_first):
+    """Whichever device's path wins, and whichever change a daemon learns first."""
+    one, other = two[::order]
+    one.write("Farm/Barn/Hay.md", "Dry.\n")
+    exchange(*two)
+    rename(other, "Farm", "Ranch")
+    other.settle()
+    rename(one, "Farm/Barn", "Farm/Stable")
+    if is_read_first:
+        one.settle()
+    give(other.device, one.device)
+    exchange(*two)
+
+    assert one.read().keys() == {"Ranch/Stable/Hay.md"} == other.read().keys()
+
+
+@pytest.mark.parametrize("is_read_first", [False, True])
+@pytest.mark.parametrize("order", [1, -1])
 def test_a_rename_survives_the_rename_of_its_folder(barn, order, is_read_first):
     """Whichever device's path wins, and whichever change a daemon learns first."""
     one, other = barn[::order]
