@@ -7,7 +7,7 @@ the next writes the result to the file.
 
 Rules of this file:
 
-1. All pending work is queued here.
+1. All pending work is queued here, or in the two scanners.
 2. If many files are gone at once, nothing is done until the user has confirmed it.
 3. After a fault, everything is compared again from the stored baseline, as after a
    crash.
@@ -26,7 +26,7 @@ from msgspec.structs import replace
 from crdt.graph.moves import PERSONAL
 from crdt.graph.records import SHARED_STATE_KEY
 from crdt.ids import NodeKey
-from crdt.store.sources.notes_folders import IGNORED, BaselineEntry, FileMark
+from crdt.store.sources.notes_folders import IGNORED, FileMark
 from daemon.notes.folders.apply.applier import PlanApplier
 from daemon.notes.folders.apply.empty_folders import EmptyFolders
 from daemon.notes.folders.apply.followup import Followup
@@ -43,7 +43,6 @@ from daemon.notes.folders.disk.errors import (
 )
 from daemon.notes.folders.graph.folder_graph import FolderGraph
 from daemon.notes.folders.graph.former_spaces import enclosing_vault
-from daemon.notes.folders.in_owner import in_groups
 from daemon.notes.folders.kinds.attachments import AttachmentHandler
 from daemon.notes.folders.kinds.editor_files import EditorFileHandler
 from daemon.notes.folders.kinds.file_bytes import FileBytes
@@ -71,11 +70,11 @@ from daemon.notes.folders.plan.states import (
     FileNow,
     FolderNodes,
     Known,
-    NodeNow,
     Scanned,
     Verdicts,
 )
 from daemon.notes.folders.scan.marker_check import MarkerCheck
+from daemon.notes.folders.scan.node_scanner import NodeScanner
 from daemon.notes.folders.scan.scanner import FolderScanner
 from daemon.notes.folders.scan.vault_scan import FolderActivity, OtherSpaces, VaultScan
 from daemon.notes.folders.transfers import Submit, Transfers
@@ -113,7 +112,6 @@ class FolderCycle:
     def __init__(self, disk: NotesDisk, graph: FolderGraph, deps: CycleDeps) -> None:
         self._disk, self._graph, self._deps = disk, graph, deps
         self._baseline = baseline = Baseline()
-        self._nodes = FolderNodes()
         self._transfers = transfers = Transfers(deps.submit, disk.discard)
         self._copied = {
             SyncKind.ATTACHMENT: AttachmentHandler(
@@ -127,6 +125,8 @@ class FolderCycle:
             SyncKind.NOTE: NoteHandler(disk, graph, baseline),
         }
         self._files = FolderScanner(disk, baseline, handlers, transfers, deps.awake_ms)
+        self._scanner = NodeScanner(disk, graph, baseline, self._files)
+        self._nodes = self._scanner.nodes
         self._guard = DeletionGuard(baseline, self._files.__contains__)
         self._applier = PlanApplier(disk, graph, baseline, self._nodes, handlers)
         self._writes = self._applier.to_disk
@@ -141,12 +141,6 @@ class FolderCycle:
         self.awaits_spaces = False
         """Whether a missing file keeps it waiting for spaces that open or close."""
         self._retried_ms = 0
-        self._touched: set[NodeKey] = set()
-        """Nodes that may have changed, and must be reloaded."""
-        self._waiting: dict[NodeKey, str] = {}
-        """Nodes whose planning waits until the file at this path has been read."""
-        self._expected: set[str] = set()
-        """New, unread files that were announced to the graph; see `_expect`."""
         self._erased: dict[str, FileNow] = {}
         """Files held back as possible copies of erased notes, as they were then."""
         self._accepted: set[str] = set()
@@ -224,7 +218,7 @@ class FolderCycle:
 
     def nodes_changed(self, keys: Iterable[NodeKey]) -> None:
         """Queue nodes to be reloaded."""
-        self._touched.update(keys)
+        self._scanner.touched.update(keys)
 
     def look_again(self) -> None:
         """Request a full scan, in case a change was not reported."""
@@ -249,7 +243,7 @@ class FolderCycle:
             self._accepted.update(held)
             for key in self._baseline.keys_at(held):  # the file is a new one now
                 self._baseline.forget(key)
-                self._touched.add(key)
+                self._scanner.touched.add(key)
             self.save()
         self._files.add(held)
 
@@ -301,7 +295,7 @@ class FolderCycle:
                     break
             if self._are_folders_due and self.gone is None and not is_ended():
                 self._sync_folders([])
-            if not self._touched:
+            if not self._scanner.touched:
                 self._transfers.release(lambda job: job.path in self._files)
             self._graph.intake.remarks.update(self._baseline, self._nodes.visible)
             if not self._files.seen:
@@ -329,9 +323,9 @@ class FolderCycle:
     def _awaits_namesakes(self) -> bool:
         """Part this folder from unlike ones of its name; return whether it waits."""
         namesakes = self._graph.namesakes
-        if SHARED_STATE_KEY in self._touched or not self._is_begun:
+        if SHARED_STATE_KEY in self._scanner.touched or not self._is_begun:
             namesakes.compare()
-        namesakes.move(self._touched)
+        namesakes.move(self._scanner.touched)
         if namesakes.new_source is None:
             return namesakes.is_waiting
         self._folders.restore()
@@ -363,28 +357,11 @@ class FolderCycle:
         self._files.is_folding = self._disk.is_folding()
         self._writes.permissions.begin()
 
-        keys = {*baseline.entries, *self._nodes.visible}
-        keys.update(() if is_running else self._graph.all_keys())
-        # Only a note without a file has a path that depends on the shared folders.
-        nodes = self._nodes.visible.values() if is_running else ()
-        self._learn(keys - {each.key for each in nodes if not each.is_new})
-        self._waiting = dict.fromkeys(keys, "")
-        # After a crash, it may be unknown which nodes still match their files.
-        for group in in_groups([*filter(self._is_doubtful, baseline.entries.values())]):
-            for entry in self._graph.unchanged(group):
-                baseline.put(entry)
+        self._scanner.begin(is_current=is_running)
         self._files.seen.clear()
         self._files.add_settled(changed)
         for kind, handler in self._copied.items():
             self._queue(Followup(settled=[*handler.find_lacking(kind)]))
-
-    def _is_doubtful(self, entry: BaselineEntry) -> bool:
-        """Whether an entry's node state is missing or may be outdated. A rename changes
-        a note's state but not its bytes, and is stored late.
-        """
-        node = self._nodes.visible.get(entry.node)
-        is_other = node is not None and not node.file and node.state != entry.state
-        return is_other or not entry.state
 
     def _withhold_unknown(self) -> None:
         """After a restore, withhold the files that the space lacks: they may have been
@@ -402,10 +379,12 @@ class FolderCycle:
     def _walk(self) -> dict[str, FileMark | None]:
         self._must_walk, self._are_folders_due = False, True
         self._disk.settings.follow(self._graph.share_settings)
-        self._touched |= self._writes.try_again()
-        self._touched |= self._baseline.keys_at(self._files.left_out)
+        self._scanner.touched |= self._writes.try_again()
+        self._scanner.touched |= self._baseline.keys_at(self._files.left_out)
         for path in self._files.left_out:  # a node may be waiting for this path
-            self._touched.update(e.key for e in self._nodes.with_item(item_at(path)))
+            self._scanner.touched.update(
+                e.key for e in self._nodes.with_item(item_at(path))
+            )
         changed, disk = self._files.walk(), self._disk
         disk.ignored.update(
             disk.walked.ignored, disk.walked.entered, self._graph.wall_ms()
@@ -440,11 +419,13 @@ class FolderCycle:
         if self._retry_ms() == 0:
             self._retried_ms = self._deps.awake_ms()
             blocked = self._writes.blocked.items()
-            self._touched.update(key for key, (_, why) in blocked if why in PASSING_MS)
+            self._scanner.touched.update(
+                key for key, (_, why) in blocked if why in PASSING_MS
+            )
             paths = [
                 at for at, why in self._files.left_out.items() if why in PASSING_MS
             ]
-            self._touched |= self._baseline.keys_at(paths)
+            self._scanner.touched |= self._baseline.keys_at(paths)
             self._files.add(paths)
 
     def _round(self) -> bool:
@@ -453,16 +434,16 @@ class FolderCycle:
             self._files.add(self._walk())
         if self._disk.ignore.is_outdated() or self._awaits_other_spaces():
             return False
-        files, keys = self._scan()
+        self._are_folders_due |= SHARED_STATE_KEY in self._scanner.touched
+        files, keys = self._scanner.take(self._applier.to_graph.name_anew)
         self._graph.store_inner_mounts(self.inner_mounts)  # before their files
         self._graph.store_ignored(self._disk.ignored)
         if not files and not keys:
-            return bool(self._touched)
+            return bool(self._scanner.touched)
         if not self._marker.is_current():  # the folder may have been replaced
             self._postpone(files, keys)
             return False
 
-        self._update_states(e for e, file in files.items() if file is None)
         vault = self._vault()
         verdicts = self._match(files, vault)
         has_left = verdicts.are_displaced and verdicts.crossed
@@ -505,22 +486,6 @@ class FolderCycle:
     def _vault(self) -> VaultScan:
         neighbours = self._deps.others.neighbours() if self._deps.others else ()
         return VaultScan(self._disk, self._graph, self.activity, neighbours)
-
-    def _update_states(self, missing: Iterable[str]) -> None:
-        """Let the deletion of a file that has followed a rename count as the later act.
-
-        A rename changes a note's state, which its entry gets only in the next round.
-        """
-        entries = (self._baseline.entries[e] for e in self._baseline.keys_at(missing))
-        renamed = [
-            each
-            for each in entries
-            if (node := self._nodes.visible.get(each.node)) and not node.conflicts
-            if each.state and each.item == node.item and self._is_doubtful(each)
-        ]
-        for group in in_groups(renamed):
-            for entry in self._graph.unchanged(group):
-                self._baseline.put(entry)
 
     def _awaits_other_spaces(self) -> bool:
         """Whether a missing file may be in the folder of a space that is not open."""
@@ -588,79 +553,6 @@ class FolderCycle:
             self._folders.sync(actions, is_read_only=is_read_only, may_unlist=is_calm)
             self._are_folders_due = bool(actions) or not is_calm
 
-    def _scan(self) -> tuple[Scanned, set[NodeKey]]:
-        """Return the files and the nodes that are ready to be planned."""
-        self._expect()
-        touched, self._touched = self._touched, set()
-        if SHARED_STATE_KEY in touched:
-            touched.update(self._graph.changed_editor_keys())
-            self._are_folders_due = True
-        gone, renamed = self._learn(touched)
-        # The cache may lag: a note whose path another now has may have moved, too.
-        if clashing := self._nodes.clashing(touched):
-            touched |= clashing
-            more_gone, more_renamed = self._learn(clashing)
-            gone, renamed = gone + more_gone, renamed + more_renamed
-        # A note's properties do not name deleted nodes, so the notes that link to them
-        # may change.
-        self._touched |= self._graph.linking(gone)
-        self._touched |= self._applier.to_graph.name_anew(renamed)
-        files = self._files.take()
-        due = [key for key, path in self._waiting.items() if path not in self._files]
-        keys = set[NodeKey]()
-        for key in (*due, *touched):
-            entry, node = self._baseline.entries.get(key), self._nodes.visible.get(key)
-            path = entry.path if entry else node.item if node else ""
-            self._waiting[key] = path
-            if path not in self._files:
-                del self._waiting[key]
-                keys.add(key)
-                if entry is not None and path not in files:
-                    self._files.recheck(entry)
-        return files, keys
-
-    def _expect(self) -> None:
-        """Announce new, unread files to the graph, so that links wait for them.
-
-        Otherwise every device would create placeholders for those links.
-        """
-        new = (
-            path for path in self._files.unread() if path not in self._baseline.paths
-        )
-        paths = {path for path in new if path in self._expected or self._disk.has(path)}
-        if paths != self._expected:
-            self._graph.expect(paths - self._expected, self._expected - paths)
-            self._expected = paths
-
-    def _learn(self, keys: Collection[NodeKey]) -> tuple[list[NodeKey], list[NodeKey]]:
-        """Reload nodes from the graph; return those now gone, and those renamed."""
-        gone, renamed = list[NodeKey](), list[NodeKey]()
-        for group in in_groups([*keys]):
-            found = self._graph.nodes(group, self._baseline.entries)
-            for key in group:
-                before, now = self._nodes.visible.get(key), found.get(key)
-                self._nodes.put(key, now)
-                if before is not None and isinstance(now, NodeNow):
-                    self._keep_disputed(before, now)
-                if isinstance(now, NodeNow) and now.has_new_name(before):
-                    renamed.append(key)
-                elif before is not None and not isinstance(now, NodeNow):
-                    gone.append(key)
-        return gone, renamed
-
-    def _keep_disputed(self, before: NodeNow, now: NodeNow) -> None:
-        """Let a new conflict outlast an unread deletion or save of its note's file.
-
-        An edit may be only in the conflict, and the note's text as before.
-        """
-        entry = self._baseline.entries.get(now.key)
-        if entry is None or not (new := {*now.conflicts} - {*before.conflicts}):
-            return
-        if (mark := self._disk.mark(entry.path)) is None:
-            self._baseline.put(replace(entry, state=b""))
-        elif mark != entry.file:
-            self._graph.intake.unseen_conflicts.add(now.key, mark, new)
-
     def _known(
         self,
         files: Scanned,
@@ -695,16 +587,16 @@ class FolderCycle:
 
     def _postpone(self, files: Scanned, keys: Iterable[NodeKey]) -> None:
         self._files.add_again(files)
-        self._touched.update(keys)
+        self._scanner.touched.update(keys)
 
     def _queue(self, then: Followup, handled: Iterable[str] = ()) -> None:
         for path in handled:
             if path not in then.left_out:
                 self._files.left_out.pop(path, None)
         self._files.left_out |= {at: why for at, why in then.left_out.items() if why}
-        self._touched |= then.nodes | self._baseline.movable
+        self._scanner.touched |= then.nodes | self._baseline.movable
         self._baseline.movable = set()
-        self._waiting |= dict.fromkeys(then.replan, "") | then.pending
+        self._scanner.waiting |= dict.fromkeys(then.replan, "") | then.pending
         self._must_walk |= then.must_walk
         self.files_changed(then.changing)
         settled = filter(self._files.is_wanted, then.settled)
@@ -725,7 +617,9 @@ class FolderCycle:
         if self.awaits_spaces:
             return _OTHER_SPACES_MS
         waits = [self._files.next_ms(), _WORKER_MS if self._transfers.pending else None]
-        if not any(waits) and (self._touched or self._waiting or self._must_walk):
+        if not any(waits) and (
+            self._scanner.touched or self._scanner.waiting or self._must_walk
+        ):
             return 1
         return min(
             (ms for ms in (*waits, self._retry_ms()) if ms is not None), default=None
