@@ -118,7 +118,9 @@ class Maintenance:
             return merge_texts(self._connection)
 
     def drop_cache(self) -> None:
-        """Free the pages that SQLite keeps in memory: each change adds some."""
+        """Free the cached pages, shards and texts: each change adds some."""
+        self._writer.shards.drop_cache()
+        self._writer.bodies.clear_cache()
         with store_errors():
             self._connection.pragma("shrink_memory")
 

@@ -43,7 +43,7 @@ class ShardBlocks:
         """Blocks that were read lately."""
 
     def forget(self) -> None:
-        """Clear the cache of decompressed blocks, after a rollback."""
+        """Clear the cache of decompressed blocks, as after a rollback."""
         self._read.clear()
 
     def updates(self, place: int) -> list[bytes]:

@@ -170,6 +170,12 @@ class Shards:
         self._undo = {}
         self._blocks.forget()
 
+    def drop_cache(self) -> None:
+        """Free the loaded documents and blocks; call it between transactions."""
+        self._loaded.clear()
+        self._loaded_bytes = 0
+        self._blocks.forget()
+
     def create(self, number: ShardNumber, entries: Sequence[Entry]) -> bytes:
         """Add entries whose keys are new to the shard; return the update."""
         self._touch(number)

@@ -43,15 +43,18 @@ class MemoryWatch:
         self._due = time.monotonic() + _EXAMINE_SECONDS
         """The deadline of the next full collection, on the monotonic clock."""
 
-    def release(self, drop: Callable[[], None] = lambda: None) -> None:
-        """Collect garbage and return free memory, if the process has grown enough.
+    def release(
+        self, drop: Callable[[], None] = lambda: None, *, is_due: bool = False
+    ) -> None:
+        """Collect garbage and return free memory, if that `is_due` or the process has
+        grown enough.
 
         `drop` is called first, to clear caches.
         """
         now = platform.resident_bytes()
         self._least_bytes = min(self._least_bytes, now)
         # Both are 0 if the system does not report resident memory.
-        if now and now < self._least_bytes + GROWN_BYTES:
+        if not is_due and now and now < self._least_bytes + GROWN_BYTES:
             return
         drop()
         self._collect()

@@ -32,6 +32,7 @@ from daemon.core.home.setup import Secrets, load_secrets
 from daemon.core.metrics import Metrics
 from daemon.core.writer.event_log import EventLog
 from daemon.core.writer.owner import Owner
+from daemon.formats.markdown.parse_cache import clear_parse_caches
 from daemon.sync.connections.internet import Internet
 from daemon.sync.connections.peer_port import PeerPort
 from daemon.sync.pairing.pairing import PairingPort
@@ -112,7 +113,7 @@ async def open_store(
         events.extend(committed.first_event, committed.events)
 
     replica = partial(_replica, database, held, clocks, is_shared=personal is not None)
-    owner = Owner(replica, clocks.wall_ms, clocks.awake_ms, tell)
+    owner = Owner(replica, clocks.wall_ms, clocks.awake_ms, tell, clear_parse_caches)
     await parts.enter_async_context(owner)
     if personal is None:
         _seal_key(start, owner.replica)

@@ -84,8 +84,12 @@ class Owner:
         wall_ms: Callable[[], int],
         monotonic_ms: Callable[[], int],
         tell: Callable[[Committed], None],
+        drop_caches: Callable[[], None] = lambda: None,
     ) -> None:
-        """`tell` is called on the event loop after each commit."""
+        """`tell` is called on the event loop after each commit, and `drop_caches` in
+        the thread after bulk work.
+        """
+        self._drop_caches = drop_caches
         self._open = open_replica
         self._wall_ms = wall_ms
         self._monotonic_ms = monotonic_ms
@@ -252,7 +256,9 @@ class Owner:
 
     def _serve(self, replica: Replica) -> None:
         replica.maintenance.defer_indexing()
-        upkeep = Upkeep(replica, self._wall_ms, self._monotonic_ms, self.is_busy)
+        upkeep = Upkeep(
+            replica, self._wall_ms, self._monotonic_ms, self.is_busy, self._drop_caches
+        )
         while True:
             try:
                 work = self._take(upkeep.wait_seconds())

@@ -49,15 +49,18 @@ class Upkeep:
         wall_ms: Callable[[], int],
         monotonic_ms: Callable[[], int],
         is_busy: Callable[[], bool] = lambda: False,
+        drop_caches: Callable[[], None] = lambda: None,
     ) -> None:
         """Start with a store that was just opened.
 
         While the thread `is_busy`, the store is not tidied up: more work comes at once.
+        `drop_caches` frees the caches outside of the store.
         """
         self._replica = replica
         self._wall_ms = wall_ms
         self._monotonic_ms = monotonic_ms
         self._is_busy = is_busy
+        self._drop_caches = drop_caches
         self._receipts_due_ms = monotonic_ms() + _EVERY_MS
         self._archive_due_ms = monotonic_ms()
         self._remains_due_ms = monotonic_ms()
@@ -155,13 +158,21 @@ class Upkeep:
         if self._archive(replica):
             self._wait = _NEXT_STEP_SECONDS
             return
-        self._memory.release(store.drop_cache)
+        # The steps since the last release have filled the caches again.
+        self._memory.release(self._drop, is_due=not self._has_few_events())
         self._tidied_ms = self._monotonic_ms()
         self._overdue_ms = None
         self._tidied_events = replica.totals.events
         self._wait = None
         if store.has_excerpt_remains():
             self._wait = max(0, self._remains_due_ms - self._monotonic_ms()) / 1000
+
+    def _drop(self) -> None:
+        self._replica.maintenance.drop_cache()
+        self._drop_caches()
+
+    def _has_few_events(self) -> bool:
+        return self._replica.totals.events - self._tidied_events < _FEW_EVENTS
 
     def _drop_remains(self, replica: Replica) -> bool:
         """Clear the space freed by deleted excerpts, if due; return if more remains.
@@ -183,8 +194,7 @@ class Upkeep:
 
     def _pause_ms(self) -> int:
         """Return the remaining pause between maintenance runs; 0 after many changes."""
-        has_few = self._replica.totals.events - self._tidied_events < _FEW_EVENTS
-        if self._tidied_ms is None or not has_few:
+        if self._tidied_ms is None or not self._has_few_events():
             return 0
         return self._tidied_ms + _PAUSE_MS - self._monotonic_ms()
 

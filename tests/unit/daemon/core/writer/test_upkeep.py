@@ -9,12 +9,35 @@ import pytest
 from crdt.errors import DamagedError, DiskFullError, StoreError
 from crdt.graph.commands import PutNode
 from crdt.store.journal import IDLE_BYTES
+from daemon.core import memory
 from daemon.core.writer.upkeep import Upkeep
 from tests.support.replicas.replicas import Device, scratch_folder
 from tests.support.runs.limits import files_up_to
 
 LOG_BYTES: Final = 3_000_000
 """Less than what is folded in a short pause."""
+
+
+def test_caches_are_dropped_after_bulk_work_only(monkeypatch) -> None:
+    """That needs no growth of the process. A single save keeps its documents."""
+    monkeypatch.setattr(memory, "GROWN_BYTES", 2**40)
+    with scratch_folder() as folder:
+        device, dropped = Device(folder / "home"), []
+        with device.running() as replica:
+            clock = count(step=20_000).__next__
+            upkeep = Upkeep(
+                replica, lambda: device.now_ms, clock, bool, lambda: dropped.append(1)
+            )
+            for nodes, drops in ((1, 0), (1_000, 1), (2, 1)):
+                replica.apply(
+                    [PutNode(f"{n}", f"{nodes}") for n in range(nodes)], device.now_ms
+                )
+                upkeep.note_work()
+                while upkeep.wait_seconds() is not None:
+                    upkeep.step()
+                assert len(dropped) == drops
+                if nodes == 1_000:
+                    assert not replica._writer.shards._loaded  # noqa: SLF001  # nothing else shows a cache
 
 
 def test_few_changes_are_tidied_up_seldom() -> None:
