@@ -38,6 +38,7 @@ from daemon.notes.links.thought_names import last_names, thoughts_named
 
 _MOST_SOUGHT: Final = 200
 """Beyond this many new names, checking every text or placeholder beats searching."""
+_FEW_MOVED: Final = 20
 _DEFINITION: Final = re.compile(r"\]:[ \t]*<?([^\s<>]+)")
 
 
@@ -71,11 +72,15 @@ class AffectedTexts:
             if file is not None:
                 self._add_displaced(key, change, file, source, is_few=is_few)
                 before = change.before
+                # Another device's folder arrives in many parts, and names are slow.
+                is_sought = is_few and (change.is_local or len(changes) <= _FEW_MOVED)
                 if before and _is_plain(change, file) and before.item == file.item:
                     if gained := _aliases_beyond(file, before):
                         moved[source, change.is_local][key] = gained
                 elif (
-                    is_few or not before or not file.last_names() <= before.last_names()
+                    is_sought
+                    or not before
+                    or not file.last_names() <= before.last_names()
                 ):
                     new_files[source, change.is_local].add(key)
                 elif folders := _new_folders(before, file):
