@@ -31,7 +31,7 @@ _ROWS: Final = {
     "replace": ("CPU", "written", "time"),
     "rename": ("CPU", "written", "time"),
     "save": ("CPU", "written", "written with the upkeep", "time"),
-    "append": ("sent for one", "kept in a home"),
+    "append": ("sent for one", "written for one", "kept in a home"),
     "rest": ("CPU", "memory"),
 }
 

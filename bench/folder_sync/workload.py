@@ -140,7 +140,7 @@ class _Run:
         """Yield the costs of small appends to a large file, each of which is synced."""
         book, program = self._here / "book.pdf", self._program
         kept = program.kept_megabytes()
-        received = 0.0
+        received, before = 0.0, self._used()
         for number in range(count + 1):
             with book.open("ab") as file:
                 file.write(
@@ -148,10 +148,14 @@ class _Run:
                 )
             program.scan()
             wait_until(partial(self._has_arrived, files.sizes(self._here)), every=0.2)
-            received = received if number else program.received_megabytes()
+            if not number:
+                self._settle()
+                received, before = program.received_megabytes(), self._used()
         sent = (program.received_megabytes() - received) / count
         self._settle()
         yield Figure("append, sent for one", count, "MB", sent)
+        written = self._since(before).written / count
+        yield Figure("append, written for one", count, "MB", written)
         yield Figure(
             "append, kept in a home", count, "MB", program.kept_megabytes() - kept
         )

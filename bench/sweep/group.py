@@ -80,7 +80,9 @@ class _Group:
 
     def make_duplicate(self) -> None:
         """Let Ada take a note out, while Ben moves it out and back in, offline."""
-        adas, bens = notes_in(self._folder.path)[-1], notes_in(self._bens_folder)[-1]
+        # A folder's index note would make the job grow: each link needs a placeholder.
+        adas = min(notes_in(self._folder.path), key=lambda each: each.stat().st_size)
+        bens = self._bens_folder / adas.relative_to(self._folder.path)
         self._ben.post("/v1/sync", paused=True, all_spaces=True)
         for device, note, target in (
             (self._ada, adas, self._scene.vault.root),
