@@ -105,7 +105,7 @@ async def test_no_arrangement_takes_a_note_into_a_shared_space(daemon, phone, fo
     (vault / "Trips").mkdir(parents=True)
     (vault / "Diary.md").write_text("Private\n")
     (vault / "Trips/Gift.md").write_text("A surprise\n")
-    command("folder", "add", str(vault))
+    command("folder", "add", str(vault), "--source", "vault")
     command("space", "share", str(vault / "Trips"), "--as", "Ada", "--yes")
     allow(daemon, "Trips")
     space = api.get("/v1/sessions")["items"][0]["spaces"][0]
@@ -122,6 +122,25 @@ async def test_no_arrangement_takes_a_note_into_a_shared_space(daemon, phone, fo
 
     assert api.get(node_path("Diary"))["source"]["item"] == "Diary.md"
     assert shared.get("/v1/nodes", type="note")["items"] == []
+
+
+async def test_a_file_follows_the_title_that_a_phone_gave(daemon, phone, folder):
+    """That is how a new mind map gets its name. A name that is taken is numbered."""
+    api, names = daemon.api, ("Central topic", "Hut", "Barn")
+    (vault := folder / "maps").mkdir()
+    for name in names:
+        (vault / f"{name}.md").write_text("")
+    said = CommandLine(daemon.home).run("folder", "add", str(vault), "--source", "maps")
+    assert said.exit_code == 0, said.output
+    wait_until(lambda: len(api.get("/v1/tree", below="maps")["items"]) == len(names))
+    keys = {x["name"]: x["key"] for x in api.get("/v1/tree", below="maps")["items"]}
+
+    async with phone.linked() as link:
+        await bring(link, phone.entry("label", keys["Central topic"], "Why?"))
+        await bring(link, phone.entry("label", keys["Hut"], "Barn", name="Barn"))
+
+    items = [api.get(node_path(keys[each]))["source"]["item"] for each in names]
+    assert items == ["Why.md", "Barn 1.md", "Barn.md"]
 
 
 async def test_an_edit_of_a_note_that_was_moved_meanwhile_is_reported(daemon, phone):

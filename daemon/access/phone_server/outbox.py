@@ -179,14 +179,12 @@ def take_entry(
     now_ms: int,
     *,
     daily: Callable[[Replica], tuple[str, list[Executable]]],
-) -> TakenEntry | None:
-    """Apply an outbox entry if it is next in sequence; otherwise return None.
+) -> TakenEntry:
+    """Apply an outbox entry with content, which must be the next (`is_next`).
 
     `further` maps the note's key to the commands that attach the entry's file.
     `daily` returns the key of the note of the entry's day, and commands that create it.
     """
-    if not is_next(replica, phone, entry):
-        return None
     request = undo_step(phone, entry)
     key, commands = _target_note(replica, entry, now_ms)
     former, creating = _node(replica, key), list[Executable]()

@@ -82,7 +82,7 @@ class PhoneServer(MeshListener):
         """`port` is the port of the ICE-lite listener."""
         self.app: Final = app
         self.invitation = PhoneInvitation(b"", 0)
-        self.arranging: Final = asyncio.Lock()
+        self.taking: Final = asyncio.Lock()
         """Held from the check of an entry's number until it is stored: the same entry
         can come from a relay and from the phone at once.
         """

@@ -21,7 +21,7 @@ from crdt.graph.records import Node
 from crdt.read_model.graph_view import body_text
 from crdt.replica.replica import Replica
 from crdt.store.phones import Phone, write_taken
-from daemon.access.phone_server.outbox import OutboxEntry, is_next, last_heir
+from daemon.access.phone_server.outbox import OutboxEntry, last_heir
 from daemon.api.graph.arranging import MoveContent, move_files
 from daemon.api.graph.tree import set_pin
 from daemon.api.routing import Call
@@ -31,14 +31,11 @@ if TYPE_CHECKING:
 
 
 async def take_arrangement(call: Call, phone: Phone, entry: OutboxEntry) -> None:
-    """Apply or skip an entry of an `ArrangementKind`, if it is next in sequence."""
-    run = call.service.owner.run
+    """Apply or skip an entry of an `ArrangementKind`, which must be the next."""
+    with suppress(ConflictError, InvalidError, NotFoundError):
+        await _arrange(call, entry)
     count = partial(write_taken, phone=phone, number=entry.number)
-    async with call.service.phones.arranging:
-        if await run(partial(is_next, phone=phone, entry=entry)):
-            with suppress(ConflictError, InvalidError, NotFoundError):
-                await _arrange(call, entry)
-            await run(lambda replica: replica.write_store(count))
+    await call.service.owner.run(lambda replica: replica.write_store(count))
 
 
 async def _arrange(call: Call, entry: OutboxEntry) -> None:

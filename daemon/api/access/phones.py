@@ -2,6 +2,7 @@
 
 import asyncio
 from collections.abc import AsyncIterator, Iterator
+from contextlib import suppress
 from datetime import UTC, datetime
 from functools import partial
 from http import HTTPStatus
@@ -18,7 +19,7 @@ from crdt.errors import (
     RefusedError,
     decoder_message,
 )
-from crdt.graph.commands import AddNode, Executable, PatchNode, PutEdge
+from crdt.graph.commands import AddNode, Executable, PutEdge
 from crdt.store.phones import Phone, read_erasure_tag, read_taken
 from daemon.access.phone_server.app_files import app_address, check_host, zipped_app
 from daemon.access.phone_server.invitation import PhoneInvitationState
@@ -27,6 +28,7 @@ from daemon.access.phone_server.outbox import (
     ArrangementKind,
     OutboxEntry,
     TakenEntry,
+    is_next,
     read_entry,
     take_entry,
     undo_step,
@@ -36,6 +38,7 @@ from daemon.api.access.phone_arranging import take_arrangement
 from daemon.api.files import key_of_file
 from daemon.api.graph.arranging import MoveContent, move_files
 from daemon.api.graph.daily_notes import creating_daily_note
+from daemon.api.graph.links import LabelContent, relabel_node
 from daemon.api.routing import Call, json_response, read_limited, route
 from daemon.api.shapes import Request
 from daemon.attachments.described import UNKNOWN_TYPE, file_metadata
@@ -240,10 +243,12 @@ async def post_outbox(call: Call) -> web.Response:
         entry, file = await asyncio.to_thread(read_entry, phone, signed, space)
     except PeerError as error:
         raise InvalidError("entry", decoder_message(error)) from None
-    if entry.kind in get_args(ArrangementKind):
-        await take_arrangement(call, phone, entry)
-    else:
-        await _take_content(call, phone, entry, file)
+    async with service.phones.taking:
+        if await service.owner.run(partial(is_next, phone=phone, entry=entry)):
+            if entry.kind in get_args(ArrangementKind):
+                await take_arrangement(call, phone, entry)
+            else:
+                await _take_content(call, phone, entry, file)
     return json_response(OutboxDocument(await _taken(call)))
 
 
@@ -261,16 +266,17 @@ async def _take_content(
     day = entry.day or datetime.fromtimestamp(service.wall_ms() / 1000, UTC).date()
     daily = partial(creating_daily_note, call, day, entry.name, entry.text)
 
-    def take(request: LinkRequest) -> TakenEntry | None:
+    def take(request: LinkRequest) -> TakenEntry:
         replica, now_ms = request.linker.replica, request.now_ms
         taken = take_entry(replica, phone, entry, further, now_ms, daily=daily)
-        if taken and taken.is_newcomer:
+        if taken.is_newcomer:
             request.admit([taken.key])
         return taken
 
+    if entry.kind == "label" and not entry.name:
+        await _relabel(call, entry.key, entry.label)  # while it has its former label
     run, step = service.wikilinks.run, undo_step(phone, entry)
-    if (taken := await run(take, step)) is None:
-        return
+    taken = await run(take, step)
     key = taken.key
     if entry.kind == "text":
         await service.wikilinks.link_edited(key, entry.read, placeholders=True)
@@ -289,7 +295,12 @@ async def _rename_file(call: Call, key: str, name: str) -> None:
     try:
         await move_files(call, MoveContent(keys=(key,), name=name))
     except RefusedError:
-        await call.service.owner.write(PatchNode(key, name))
+        await _relabel(call, key, name)
+
+
+async def _relabel(call: Call, key: str, label: str) -> None:
+    with suppress(RefusedError):
+        await relabel_node(call, key, LabelContent(label=label, links=True))
 
 
 @route(

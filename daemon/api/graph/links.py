@@ -355,7 +355,12 @@ def _backlinks(
 )
 async def relabel(call: Call, body: LabelContent) -> web.Response:
     """Change a label and the links in other texts; one undo takes all of it back."""
-    node = call.service.reader.node(call.path["key"])
+    return json_response(await relabel_node(call, call.path["key"], body))
+
+
+async def relabel_node(call: Call, key: str, body: LabelContent) -> RelabelDocument:
+    """Change a node's label, with its file and links, or raise a `RefusedError`."""
+    node = call.service.reader.node(key)
     files, foreign = AttachmentsInThreads(call.service.files), await foreign_files(call)
 
     def plan(names: GraphNames) -> NewLabel:
@@ -374,11 +379,11 @@ async def relabel(call: Call, body: LabelContent) -> web.Response:
         return RelabelDocument(texts, new.moves_file)
 
     if body.dry_run:
-        return json_response(await call.service.link_reader.read(count))
+        return await call.service.link_reader.read(count)
     done, personal = await keeping_links(
         call, lambda: call.service.wikilinks.run(change)
     )
-    return json_response(RelabelDocument(done.texts + personal, done.moves_file))
+    return RelabelDocument(done.texts + personal, done.moves_file)
 
 
 @route(
