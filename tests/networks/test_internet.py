@@ -406,3 +406,21 @@ def test_nothing_leaves_while_the_switch_is_off(servers) -> None:
     desk.command("internet", "on")
     wait_listening(desk)
     assert "packets 0 " not in lab.home.run("nft", "list table inet watch")
+
+
+def test_the_phrase_regains_a_space_from_a_thief(servers) -> None:
+    """The member in the other home has heard the thief first, and needs no restart."""
+    lab, (ada, stolen) = servers.lab, members_in_two_homes(servers)
+    desk = servers.device("desk", lab.away)
+    pair_over_internet(stolen, desk)
+    wait_for_shared_edit(ada, desk)
+    stolen.command("revoke", "desk", "--yes")
+    wait_until(lambda: "revoked" in ada.command("devices", "--space", "quokkas"), 60)
+    wait_until(lambda: "removed" in desk.attempt("why", "--space", "quokkas").text, 60)
+
+    desk.command("revoke", "ben", "--yes", "--phrase", typed=lab.words)
+
+    wait_for_shared_edit(desk, ada)
+    ada.command("add", "--space", "quokkas", "Written afterwards")
+    wait_for_shared_edit(ada, desk)
+    assert "afterwards" not in stolen.attempt("list", "--space", "quokkas").text

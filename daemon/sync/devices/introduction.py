@@ -28,12 +28,13 @@ from crdt.keys.identity import Identity
 from crdt.roster.membership import RosterChange, outranking
 from crdt.roster.roster import Roster
 from crdt.roster.statement import Statement, decode_statement, statement_hash
-from crdt.roster.statement_kinds import Enrol
+from crdt.roster.statement_kinds import Enrol, RemoveByEscrow, RemoveByPhrase
 from daemon.core.clocks import Clocks
 from daemon.core.writer.owner import Owner
 from daemon.sync.connections.shown_statements import (
     COMPLAINT,
     MAX_HASHES,
+    Answered,
     Heads,
     StatementsShown,
     decode_answered,
@@ -41,6 +42,7 @@ from daemon.sync.connections.shown_statements import (
     lacking,
 )
 from transport.dialing.endpoint import network_of
+from transport.ntfy.topics import MAX_INTRODUCTION_BYTES
 from transport.rate_limit import TokenBuckets
 
 BURST: Final = 8
@@ -48,6 +50,7 @@ BURST: Final = 8
 PER_SECOND: Final = 0.1
 _ASKED: Final = b"fractality/1 introduction\0"
 _ANSWERED: Final = b"fractality/1 introduction answer\0"
+_BY_PHRASE: Final = RemoveByPhrase, RemoveByEscrow
 
 
 class IntroductionRequest(
@@ -154,18 +157,34 @@ class Introductions:
         )
         return seal_to(member.hpke_key, _ANSWERED + device, encoded)
 
-    def own_enrolment(self) -> bytes:
-        """Return the statement by which a restored device added itself, if any."""
+    def own_proof(self) -> bytes:
+        """Return the statements that make this device a member although others may not
+        take it for one: its enrolment after a restore, and its last removal by phrase.
+        """
         me, person = self._identity.device, self._identity.person_public_key
-        found = (e for e in self._roster().statements if e.author == me and e.parents)
-        return next((each.encoded for each in found if _enrols(each, person)), b"")
+        own = [e for e in self._roster().statements if e.author == me and e.parents]
+        enrolments = [each.encoded for each in own if _enrols(each, person)]
+        removals = [each.encoded for each in own if isinstance(each.body, _BY_PHRASE)]
+        for shown in ((*enrolments, *removals[-1:]), (*enrolments,)):
+            proof = msgspec.msgpack.encode(Answered(1, shown))
+            if shown and len(proof) <= MAX_INTRODUCTION_BYTES:
+                return proof
+        return b""
 
-    async def take_enrolment(self, device: DeviceId, encoded: bytes) -> None:
-        """Store the enrolment of an unknown device. Raises a `FractalityError`."""
-        roster, person = self._roster(), self._identity.person_public_key
-        is_new = encoded and roster.member(device) is None
-        if is_new and self._rates.take("ntfy", self._clocks.steady_ms()):
-            await self._receive(own_statements(roster, person, device, [encoded]))
+    async def take_proof(self, device: DeviceId, proof: bytes) -> None:
+        """Store the enrolment of an unknown device, or a removed one's removal by
+        phrase. Raises a `FractalityError`.
+        """
+        roster, now_ms = self._roster(), self._clocks.steady_ms()
+        shown = decode_answered(proof).statements if proof else ()
+        if not shown:
+            return
+        if roster.member(device) is None:
+            if self._rates.take("ntfy", now_ms):
+                person = self._identity.person_public_key
+                await self._receive(own_statements(roster, person, device, shown))
+        elif roster.removers(device) and self._ignored_rates.take(device, now_ms):
+            await self._receive(tuple(outranking(roster, shown)))
 
     async def _receive_some(self, asked: IntroductionRequest, source: str) -> None:
         """Store the requester's own new statements, within its address's rate limit."""

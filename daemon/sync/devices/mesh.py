@@ -263,7 +263,7 @@ class Mesh(RunningPart):
 
     def roster_changed(self, change: RosterChange) -> None:
         """Apply a roster change: update the members and keys."""
-        before = self.view.others
+        before, proof = self.view.others, self._introductions.own_proof()
         self.view.holding = replace(
             self.view.holding, roster=change.roster, lacks_key=change.lacks_key
         )
@@ -279,6 +279,8 @@ class Mesh(RunningPart):
         self._follow_roster()
         if change.statements:
             self._keep_up_roster()
+        if self._introductions.own_proof() != proof:
+            self.ntfy.announce()  # members that take it for removed answer no call
 
     def help_with_key(self, peer: DeviceId) -> None:
         """Grant the current epoch's key to a device that reports that it lacks it."""

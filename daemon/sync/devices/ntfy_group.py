@@ -20,10 +20,10 @@ class SpaceGroup(msgspec.Struct, frozen=True):
     receive_addresses: Callable[[DeviceId, Addresses], None]
 
     def introduction(self) -> bytes:
-        return self.introductions.own_enrolment()
+        return self.introductions.own_proof()
 
     async def take_introduction(self, device: DeviceId, shown: bytes, /) -> None:
-        await self.introductions.take_enrolment(device, shown)
+        await self.introductions.take_proof(device, shown)
 
     async def answer_introduction(self, question: bytes, /) -> bytes | None:
         return await self.introductions.answer(question, "ntfy")

@@ -16,7 +16,7 @@ from crdt.keys.crypto import open_sealed, seal_to
 from crdt.keys.device_names import SealedName, open_name
 from crdt.keys.identity import new_identity
 from crdt.replica.replica import Replica
-from crdt.roster.authoring import remove, rename
+from crdt.roster.authoring import remove, remove_by_phrase, rename
 from crdt.roster.membership import RosterChange
 from crdt.roster.roster import Roster
 from crdt.roster.statement import decode_statement, sign_statement, statement_hash
@@ -46,6 +46,7 @@ from tests.support.replicas.replicas import (
     scratch_folder,
     team,
 )
+from tests.support.replicas.roster_language import PERSON_KEY
 
 PAGE: Final = (
     Path(__file__).parents[5] / "docs" / "protocol" / "signalling.md"
@@ -178,6 +179,46 @@ async def test_what_a_removed_device_states_is_not_stored() -> None:
         own = phone.replica.roster.member(phone.id)
         assert own is not None
         assert own.is_removed
+
+
+async def test_a_proof_makes_a_restored_device_known() -> None:
+    """It is what a device shows at an ntfy server. A founder needs none."""
+    async with parties((0, 5), (0, 5)) as (laptop, restored):
+        assert laptop.introductions.own_proof() == b""
+
+        await laptop.introductions.take_proof(
+            restored.id, restored.introductions.own_proof()
+        )
+
+        assert laptop.replica.roster.member(restored.id) is not None
+
+
+async def test_a_proof_brings_back_a_removed_device_only_with_the_phrase() -> None:
+    """The laptop has heard the thief first."""
+    everyone = 0, 1, 2
+    async with parties(everyone, everyone, everyone) as (laptop, stolen, desk):
+        await introduce(stolen, laptop)
+        await introduce(desk, laptop)
+        await introduce(stolen, laptop)
+        laptop.say(removal(stolen, desk))
+        await laptop.introductions.take_proof(desk.id, desk.introductions.own_proof())
+        assert laptop.replica.roster.members[desk.id].is_removed
+        by_phrase, _ = remove_by_phrase(
+            desk.replica.roster,
+            desk.device.identity,
+            desk.device.keys,
+            stolen.id,
+            cut=EMPTY_CHAIN,
+            new_epoch_secret=b"\x06" * 32,
+            signer=PERSON_KEY,
+        )
+        desk.say(by_phrase)
+
+        await laptop.introductions.take_proof(desk.id, desk.introductions.own_proof())
+
+        members = laptop.replica.roster.members
+        assert members[stolen.id].is_removed
+        assert not members[desk.id].is_removed
 
 
 async def test_a_senior_device_is_not_heard_after_its_removal() -> None:
