@@ -210,6 +210,9 @@ class Model:
                 origin.earlier += copy.earlier
                 self._histories.remove(copy)
             self._histories.append(origin)
+            own = [e for e in origin.edits_of(computer[:-1]) if not e.is_shared]
+            if own and own[-1].is_deletion:  # the space never gets the copy's edits
+                own[-1].undecided |= set().union(*(e.added | e.removed for e in own))
         for each in (File(computer[:-1], *e) for e in files.items()):
             self.add(computer, each, each).was_shared = False
 
@@ -431,13 +434,7 @@ class Model:
         if origin is not None:
             for base in history.bases[:1]:
                 after = next((e for e in files if e.person == base.person), None)
-                edit = Edit(base.person + ALL_COMPUTERS, base, after)
-                if after is None:  # the space never had the edits of a deleted copy
-                    own = (e for e in origin.edits_of(base.person) if not e.is_shared)
-                    edit.undecided = frozenset().union(
-                        *(e.added | e.removed for e in own)
-                    )
-                origin.edits.append(edit)
+                origin.edits.append(Edit(base.person + ALL_COMPUTERS, base, after))
         else:
             tops = {each.top for each in history.versions}
             for folder in sorted(tops & self.unsteady - self._shared_folders)[:1]:
