@@ -110,14 +110,20 @@ def _successors(
         e: each.node for each in entries for e in identities(each.path, each.file)
     }
     paired = {each.node for each in entries}
+    sources = {each.source for each in replica.read_store(read_notes_folders).values()}
     found: dict[NodeKey, NoteRef] = {}
     for former, place in places.items():
         keys = (by_file.get(each) for each in identities(place.item, place.mark))
         node = next(filter(None, (visible_node(replica, e) for e in keys if e)), None)
-        if node is None and place.space == space and place.source in idle:
+        is_gone = place.source not in sources  # it was unshared, with its baseline
+        if node is None and place.space == space and (is_gone or place.source in idle):
             find = partial(item_key, source=place.source, item=place.item)
             at_path = (key := replica.read_store(find)) and any_node(replica, key)
-            is_read = at_path and (at_path.key in paired or has_left(at_path))
+            is_read = at_path and (
+                at_path.key in paired
+                or has_left(at_path)
+                or (is_gone and at_path.deleted_ms is None)
+            )
             node = at_path if at_path and is_read else None
         if node is not None:
             found[former] = NoteRef.of(space, node)

@@ -113,6 +113,8 @@ async def _make_personal(
         if space and is_inside and folder.source == record.source:
             if not await _comes_to_rest(space, folder):
                 return False  # it may hold edits that nobody else has
+            # The vault finds a file that has just moved in only while it is shared.
+            await _comes_to_rest(person.personal, vault)
             is_there = not folder.is_missing and not folder.is_restored
             if is_there and await asyncio.to_thread(_is_free, path):
                 rename = partial(rename_if_free, folder.path, str(path))

@@ -35,6 +35,8 @@ class Edit:
     """Whether its person has unshared the folder. The space keeps a note of its own."""
     is_stale: bool = False
     is_erasure: bool = False
+    may_be_erased: bool = False
+    """Whether a trash was emptied after this deletion."""
     is_with_folder: bool = False
     """Whether the file has only followed a folder that was moved."""
     is_certain: bool = True

@@ -115,7 +115,7 @@ def _check_erased(history, found, file):
 
 
 def _check_merged(history, found, file):
-    is_erased = any(each.is_erasure for each in history.edits)
+    is_erased = any(each.is_erasure or each.may_be_erased for each in history.edits)
     for line in sorted(history.lines - found.disputed):
         wanted, detail = history.has_line(line, found.owner(file)), f"{line!r}: {found}"
         if line in file.lines:

@@ -201,12 +201,14 @@ class _Matcher:
                     taken.add(path)
 
     def _cross_by_lines(self) -> None:
-        """An editor that replaces a file leaves only its text to know it by."""
+        """An edited file has only its text to know it by, and perhaps its inode."""
         for is_last_resort in (False, True)[: 1 + self._vault.has_just_started]:
             for folder in self._vault.other_folders() if self._left() else ():
                 notes = [each for each in self._left() if is_note(each.path)]
                 paths = (
-                    _later_namesakes(notes, folder) if is_last_resort else folder.new
+                    _later_namesakes(notes, folder)
+                    if is_last_resort
+                    else folder.new | _with_inodes(notes, folder)
                 )
                 free = self._free(folder, filter(is_note, sorted(paths)))
                 new = [path for path in free if item_at(path) not in folder.claimed]
@@ -316,6 +318,12 @@ def _mixed_up(
         if other is not None:
             mixed |= {entry.node: entry, other.node: other}
     return mixed.values()
+
+
+def _with_inodes(missing: Iterable[BaselineEntry], folder: OtherFolder) -> set[str]:
+    """Return the paths of the files that have the inode of a missing one."""
+    inodes = {each.file.inode for each in missing} - {0}
+    return {path for path, mark in folder.marks.items() if mark.inode in inodes}
 
 
 def _later_namesakes(missing: Iterable[BaselineEntry], folder: OtherFolder) -> set[str]:

@@ -258,5 +258,7 @@ def erase(house, one, dice):
 def empty_trash(house, one, _dice):
     if one.is_on and not one.is_full:
         house.has_erased = True
+        for each in house.model.edits:
+            each.may_be_erased = each.is_deletion
         for flags in ((), *(("--space", each) for each in one.spaces())):
             one.run("erase", "--trash", "--yes", *flags, check=False)

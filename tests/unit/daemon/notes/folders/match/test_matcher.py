@@ -132,3 +132,11 @@ def test_a_rename_in_one_folder_scans_no_other(story):
 
     assert story.matched() == moved(story)
     assert story.vault.scans == 0
+
+
+@given(stories("move", "edit", "create", "delete", places=NEW_PLACES))
+def test_an_edited_note_is_found_after_the_other_space_has_read_it(story):
+    """As after a restart, under any name. Its inode and its lines are the evidence."""
+    story.vault.settled.update(story.vault.files)
+
+    assert story.matched() == moved(story)
