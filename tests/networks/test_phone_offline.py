@@ -74,6 +74,9 @@ def browse(phone: Phone) -> None:
     phone.read("Pack").get_by_role("link", name="summer").click()
     expect(page.locator(".tree-tagged a")).to_have_text(["Tent", "Trip"])
     keep_picture(page, "offline-tag")
+    for screen in ("trash", "graph"):
+        open_address(page, f"{phone.app}#/{screen}")
+        expect(page.get_by_text("This needs your computer")).to_be_visible()
     phone.read("Pack").get_by_role("link", name="Tent").click()
     expect(page.locator(".space-line strong")).to_have_text("family")
     keep_picture(page, "offline-link")
@@ -101,12 +104,14 @@ def choose(phone: Phone, words: str, action: str) -> None:
 
 
 def arrange(phone: Phone) -> None:
-    """Pin one note, move one, delete two, and undo the deletion of another."""
+    """Pin one note, move two, delete two, and undo the deletion of another."""
     page = phone.page
     choose(phone, "Poles", "Pin")
-    choose(phone, "Tiles", "Move to")
-    page.get_by_role("option", name="vault/Yard", exact=True).click()
-    expect(page.get_by_role("dialog")).to_have_count(0)
+    phone.capture("Nails")
+    for words in ("Tiles", "Nails"):
+        choose(phone, words, "Move to")
+        page.get_by_role("option", name="vault/Yard", exact=True).click()
+        expect(page.get_by_role("dialog")).to_have_count(0)
     choose(phone, "Pack", "Delete")
     page.get_by_role("button", name="Undo").click()
     expect(text_in(phone)).to_contain_text("Pack the")
@@ -199,7 +204,7 @@ def check_files(vault: Path) -> None:
         == FILES["Templates/Day.md"] + "Rain on the [[Roof]] #weather"
     )
     assert text("Buy.md") == "rope"
-    assert {each.stem for each in vault.glob("Yard/*.md")} == {"Axe", "Roof"}
+    assert {each.stem for each in vault.glob("Yard/*.md")} == {"Axe", "Nails", "Roof"}
     embeds = {f"![[{each.name}]]\n" for each in vault.glob("*.png")}
     assert {text("The weir.md"), text("The lake.md")} == embeds
 

@@ -15,11 +15,11 @@ import { Land } from "./land.tsx";
 export function Graph({ space }: { space: SpaceId }) {
   const [typed, setTyped] = useState("");
   const filtered = useMatches(space, typed);
-  const names = useAnswer(
+  const { value: names, problem } = useAnswer(
     "GET /v1/land/names",
     { space },
     ({ type }) => PLACES.test(type) || type.startsWith("node."),
-  ).value;
+  );
   return (
     <>
       <div class="land-beside">
@@ -35,7 +35,12 @@ export function Graph({ space }: { space: SpaceId }) {
             <p class="soft">{names && aboutLayout(names)}</p>
           )}
         </div>
-        <Controls typed={typed} onInput={setTyped} {...filtered} />
+        <Controls
+          typed={typed}
+          onInput={setTyped}
+          {...filtered}
+          problem={filtered.problem ?? problem}
+        />
         <Strip space={space} />
       </div>
       <Land

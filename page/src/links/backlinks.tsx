@@ -5,7 +5,7 @@ import { ask } from "../api/client.ts";
 import type { Backlink, SpaceBacklinks } from "../api/schema.ts";
 import type { NodeRef, SpaceId } from "../api/space.ts";
 import { changesEdges, useLast, useReading } from "../api/use_answer.ts";
-import { Button, ThoughtLine } from "../shell/pieces.tsx";
+import { Button, ErrorLine, ThoughtLine } from "../shell/pieces.tsx";
 import { idOf, spaces } from "../api/spaces.ts";
 import { nameOfSpace } from "../shell/space_names.ts";
 import { texts } from "../texts/texts.ts";
@@ -24,7 +24,7 @@ export function Backlinks({ of: { space, key } }: { of: NodeRef }) {
   const { items = [], total: own = 0, elsewhere = [] } = useLast(asked.value) ?? {};
   const total = elsewhere.reduce((sum, each) => sum + each.total, own);
   if (total === 0) {
-    return asked.value && <p class="faint">{texts.panel.noBacklinks}</p>;
+    return asked.value ? <p class="faint">{texts.panel.noBacklinks}</p> : <ErrorLine problem={asked.problem} />;
   }
   const hasMore = [{ items, total: own }, ...elsewhere].some((each) => each.items.length < Math.min(each.total, MOST));
   return (

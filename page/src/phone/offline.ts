@@ -63,7 +63,7 @@ export async function otherAnswer(space: SpaceId, address: string, key: string |
     const worth = (node: NodeDocument) => (query["order"] === "energy" ? node.energy.atp : Date.parse(node.updated_at));
     return page(nodes.sort((a, b) => worth(b) - worth(a)));
   }
-  const { tree, below = "", prefix = "" } = query;
+  const { tree = "folder", below = "", prefix = "" } = query;
   if (path === "/v1/nodes" && prefix.startsWith("tag:")) {
     const tags = new Set([...(await shownNotes(space)).values()].flatMap(({ tags = [] }) => tags));
     return page([...tags].filter((each) => each.startsWith(prefix)).sort().map((each) => madeNode(each, each.replace("tag:", "#"), "")));

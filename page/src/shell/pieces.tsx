@@ -92,10 +92,10 @@ export function SharedSign({ node: { space } }: { node: { space: SpaceId } }) {
   return space && <span class="shared-sign"> {isInVault(space) ? texts.tree.shared : spaceWith(space)?.name}</span>;
 }
 
-/** Says what went wrong, and offers to try again. `NoticeLine` tells if the daemon is away. */
+/** Says what went wrong, and offers to try again. `NoticeLine` tells if the daemon is away, except on a phone. */
 export function ErrorLine({ problem, onRetry }: { problem: Problem | null; onRetry?: () => void }) {
   if (problem === null || problem.status === 0) {
-    return null;
+    return problem && abilities.canWorkOffline ? <p class="soft">{problem.message}</p> : null;
   }
   const [name, retry] = problem instanceof PartNotLoaded ? [texts.shell.reload, () => location.reload()] : [texts.common.again, onRetry];
   return (
