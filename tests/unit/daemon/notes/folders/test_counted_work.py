@@ -1,6 +1,7 @@
 """Each step of sync has a bound on its statements, parses and documents per note."""
 
 import gc
+import os
 from collections import Counter
 from contextlib import contextmanager
 from types import FunctionType, ModuleType
@@ -98,6 +99,29 @@ def test_the_work_for_one_note_is_bounded(two):
         for name, bounds in BOUNDS.items()
         if any(a > b for a, b in zip(work[name], bounds, strict=True))
     } == {}
+
+
+def test_a_save_is_one_commit_with_its_pulse(two):
+    """The receiver needs a second one, which announces that it replaces the file."""
+    (laptop, phone), statements, events = two, [], []
+    laptop.write("tea.md", "Green.\n")
+    exchange(*two)
+    laptop.replica.observe(events.extend)
+    for one in two:
+        one.cycle.save()
+        one.device.database.writer.exec_trace = lambda _, text, __, one=one: (
+            statements.append((one, text)) or True
+        )
+
+    laptop.write("tea.md", "Green.\nBlack.\n")
+    os.utime(laptop.folder / "tea.md", ns=(laptop.device.now_ms * 1_000_000,) * 2)
+    laptop.settle()
+    commits = [statements.count((laptop, "COMMIT"))]
+    give(laptop.device, phone.device)
+    phone.settle()
+
+    assert [*commits, statements.count((phone, "COMMIT"))] == [1, 2]
+    assert "pulse" in {each.type for each in events}
 
 
 def is_in_memory(root, marker):
