@@ -28,6 +28,7 @@ from crdt.graph.origin import (
     became,
     has_outlived_erasure,
     is_erased,
+    moved_to,
     origin_of,
 )
 from crdt.graph.records import Metadata
@@ -274,7 +275,8 @@ class FileIntake:
             taken = taken.edited_from(base, is_stale=is_stale)
         elif agreed is None:
             taken = taken.as_new()
-        commands = [said, *taken.commands]
+        reviving = _reviving(replica, taken.key) if agreed and not is_alone else []
+        commands = [*reviving, said, *taken.commands]
         if save and held is not None:
             unseen = self.unseen_conflicts.kept_by(replica, taken.key, read, held)
             commands += self._listing(taken.key, [*save.dropped, *unseen])
@@ -449,6 +451,14 @@ def _agreement(
     """Return the baseline entry for a file whose node may have other changes, too."""
     digest, modes = content_digest(read.content), before.modes if before else None
     return BaselineEntry(key, item, read.path, read.mark, digest, b"", modes=modes)
+
+
+def _reviving(replica: Replica, key: NodeKey) -> list[Executable]:
+    """Return the command that revives a moved note for a late edit. Otherwise an edit
+    that merges to no change would look like a restore from the trash.
+    """
+    node = any_node(replica, key)
+    return [Revive(key)] if node and moved_to(node) is not None else []
 
 
 def _item_of(replica: Replica, read: ReadNote) -> str:
