@@ -23,6 +23,7 @@ FILES = {
     "Plan.md": "---\nstatus: open\n---\nText\n",
     "Topics.md": "- Money\n",
     "Tasks.md": "Soon:\n\n- [ ] Roof\n",
+    "Pond.md": "Ducks",
     "Long.md": LONG,
     "Board.canvas": '{"nodes": [], "edges": []}',
 }
@@ -66,6 +67,23 @@ def test_a_note_is_called_and_renamed_by_its_file(browser, api, vault):
         page.keyboard.type("Walk\n")
         expect(title(page, "Bakery")).to_be_visible()
         keep_picture(page, "rename-refused")
+
+
+def test_a_rename_is_undone_after_a_later_edit(browser, api):
+    """The edit stays."""
+    with signed_in(browser, api) as page:
+        open_note(page, api, "Pond")
+        choose_action(page, "Rename")
+        page.keyboard.type("Lake\n")
+        page.get_by_role("button", name="Undo").hover()
+        page.locator(".cm-content").press("Control+End")
+        page.keyboard.type(" swim")
+        wait_until(lambda: b"swim" in api.request("GET", "/v1/nodes/Pond/body").content)
+
+        page.get_by_role("button", name="Undo").click()
+
+        expect(page).to_have_title("Pond · Fractality")
+        expect(page.locator(".cm-content")).to_have_text("Ducks swim")
 
 
 def test_reading_adds_energy_and_changes_nothing(browser, api):
@@ -139,7 +157,7 @@ def test_counts_and_filters_name_notes_and_files(browser, api):
         page.get_by_role("link", name="By date").click()
         expect(page.get_by_role("option")).to_have_text(["All types", "note", "file"])
         open_settings(page, "Sharing")
-        expect(page.get_by_role("main")).to_contain_text("6 notes, 1 file.")
+        expect(page.get_by_role("main")).to_contain_text("7 notes, 1 file.")
 
 
 def test_members_do_not_learn_which_notes_one_reads(browser, api):

@@ -108,6 +108,9 @@ def test_a_note_that_is_dragged_out_while_a_member_types_stops_being_shared(brow
         join_with_folder(ada, share(ada), bob)
         wait_calm(ada, bob)
         with signed_in(browser, ada.api) as page, signed_in(browser, bob.api) as other:
+            expect(
+                other.get_by_text("Private notes only on this device")
+            ).to_be_visible()
             other.get_by_role("main").get_by_role("link", name="Roof").click()
             text = other.get_by_role("textbox", name="Text")
             text.click()

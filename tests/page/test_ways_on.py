@@ -28,7 +28,7 @@ def test_a_search_without_results_makes_no_note(browser, tmp_path):
 
 
 def test_an_import_is_shown_and_undone_after_a_later_change(browser, tmp_path):
-    """The later change stays."""
+    """The later change stays. The import is no folder for new notes."""
     (tmp_path / "Work.enex").write_bytes(enex(enex_note("Budget")))
     with serving(tmp_path / "home") as daemon, signed_in(browser, daemon.api) as page:
         open_settings(page, "Import and export")
@@ -37,6 +37,9 @@ def test_an_import_is_shown_and_undone_after_a_later_change(browser, tmp_path):
         page.get_by_role("button", name="Show the notes").click()
         expect(row).to_be_visible()
         keep_picture(page, "imported")
+        open_settings(page, "Folders")
+        expect(page.get_by_text("Default: no file, until")).to_be_visible()
+        expect(page.get_by_text("Put it on this computer")).to_be_visible()
         daemon.api.put_node("later")
 
         open_settings(page, "Import and export")
