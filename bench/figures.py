@@ -54,9 +54,11 @@ _HEADLINES: Final = (
     "First sync: CPU",
 )
 """Patterns of the README's rows. The best and worst ratios displace the last ones."""
-PARTS: Final = ("vault", "graph", "Yjs", "devices", "notes", "circle", "relay", "page")
+PARTS: Final = ("vault", "graph", "Yjs")
 """The parts that are measured by default, in this order."""
-LONG_PARTS: Final = ("million", "model", "saves")
+LONG_PARTS: Final = ("million", "model")
+PRINTED_PARTS: Final = ("devices", "notes", "circle", "relay", "page", "saves")
+"""The parts that the page does not have."""
 
 # Each group maps a row's title in the manual to a benchmark case. If a case has several
 # figures, the first is used.
@@ -146,7 +148,7 @@ def main() -> int:
             continue
         sys.stdout.write(f"{block}\n{part}: {time.monotonic() - begun:.0f} s\n\n")
         sys.stdout.flush()
-        pages = with_part(part, block)
+        pages = {} if part in PRINTED_PARTS else with_part(part, block)
         if not arguments.quick:
             for path, text in pages.items():
                 (REPOSITORY / path).write_text(text)
@@ -160,8 +162,8 @@ def _arguments() -> argparse.Namespace:
     parser.add_argument(
         "--parts",
         nargs="+",
-        choices=(*PARTS, *LONG_PARTS),
-        help=f"measure only these [default: all but {', '.join(LONG_PARTS)}]",
+        choices=(*PARTS, *LONG_PARTS, *PRINTED_PARTS),
+        help=f"measure only these [default: {', '.join(PARTS)}]",
     )
     parser.add_argument("--vault", type=Path, help="a folder of notes; it is only read")
     parser.add_argument("--word", help="the word to replace in the vault's notes")

@@ -13,6 +13,7 @@ from bench.figures import (
     LONG_PARTS,
     PAGE,
     PARTS,
+    PRINTED_PARTS,
     README,
     REPOSITORY,
     Group,
@@ -48,9 +49,9 @@ def test_the_page_has_the_rows_of_the_benchmark() -> None:
     wanted = {name: [f"**{e.title}**", *e.rows] for name, e in groups().items()}
     wanted["Yjs"] = [each.text for each in CASES]
 
-    for name, texts in wanted.items():
+    for name in wanted.keys() - {*PRINTED_PARTS}:
         rows = re.findall(r"^\| ([^|]+) \|", block_of(MANUAL, name), re.MULTILINE)
-        assert rows == texts or (name in LONG_PARTS and not rows)
+        assert rows == wanted[name]
     for name in (*PARTS, *LONG_PARTS):
         assert with_part(name, block_of(MANUAL, name)[:-1])[PAGE] == MANUAL
 
@@ -66,6 +67,7 @@ def test_the_vault_is_compared_only_with_syncthing(tmp_path, monkeypatch):
         steps += ("append",)
         names = "CPU", "written", "time", "memory", "peak memory"
         names += "sent for one", "kept in a home", "written with the upkeep"
+        names += ("written for one",)
         values = ours if program is Fractality else {"rest, CPU": 0}
         for case in map(", ".join, product(steps, names)):
             yield Figure(case, 7, "s", values.get(case, 2))
