@@ -15,6 +15,7 @@ import { pathOf } from "./stored_tree.ts";
 import { words } from "./texts.ts";
 import { broken } from "./wires.ts";
 
+const ARRANGING = /^\/v1\/(?:pins\/|batch$|tree\/(?:folders|notes|move|delete)$)/;
 const BAD_NAME = /[\\/:*?"<>|#^[\]\p{Cc}]|^\.|\.$|^$/u;
 const MOST_NAME_BYTES = 240;
 const NOTE = /\.md$/i;
@@ -33,7 +34,7 @@ export async function arrangeOffline(
   request: RequestInit,
 ): Promise<Response> {
   const [path = "", search] = address.split("?");
-  const notes = await shownNotes(space);
+  const notes = await (ARRANGING.test(path) ? shownNotes(space) : refuse());
   const taken = [
     ...(await shownFolders(space)),
     ...[...notes.values()].map(({ node }) => pathOf(node)),
@@ -59,7 +60,7 @@ export async function arrangeOffline(
       new Blob([JSON.stringify({ done: true, applied: keys.length, failed: 0 })]),
     );
   }
-  const body = path.startsWith("/v1/tree/") ? JSON.parse(request.body as string) : refuse();
+  const body = JSON.parse(request.body as string);
   if (path === FOLDERS) {
     await add(space, [folderEntry("", tree.claim(parentOf(body.path), lastPart(body.path)))]);
     return Response.json(body);
