@@ -36,6 +36,10 @@ class GraphIndex:
         self.keys = KeyTable()
         self.edges = Adjacency()
         self.vocabulary = Vocabulary()
+        self.checkboxes: dict[int, tuple[bytes, str]] = {}
+        """By node number: the hash of a text that a search has read, and the names of
+        its kinds of checkbox. All readers share it; a program's lasts one request.
+        """
         self.states = bytearray(1)
         self.landmarks = array("d", [energy.EMPTY_LANDMARK])
         self.shares: dict[int, tuple[energy.Share, ...]] = {}

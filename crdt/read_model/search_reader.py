@@ -14,6 +14,7 @@ from crdt.read_model.node_reader import NodeReader
 from crdt.read_model.rows import (
     read_node,
 )
+from crdt.read_model.text_search.checkboxes import Checkboxes
 from crdt.read_model.text_search.conditions import QueryCondition
 from crdt.read_model.text_search.file_texts import (
     FileText,
@@ -86,20 +87,20 @@ class SearchReader(NodeReader):
     def matching(self, condition: SearchCondition) -> NodeScope:
         """Return the nodes that the operators of a query allow."""
         with store_errors():
-            return self._filter().scope(condition)
+            return self._filter(self._checkboxes).scope(condition)
 
     def tasks(self, query: QueryCondition, scopes: Sequence[NodeScope]) -> FoundTasks:
         """Return every task that the task operators of a query find."""
         with store_errors():
-            return self._task_search.find(query, self._filter(), scopes)
+            search = TaskSearch(self._connection, self._checkboxes)
+            return search.find(query, self._filter(None), scopes)
 
-    def _filter(self) -> Filter:
-        checkboxes = self._task_search.checkboxes
+    def _filter(self, checkboxes: Checkboxes | None) -> Filter:
         return Filter(self._texts, self._index.vocabulary, self.tagged, checkboxes)
 
     @cached_property
-    def _task_search(self) -> TaskSearch:
-        return TaskSearch(self._connection)
+    def _checkboxes(self) -> Checkboxes:
+        return Checkboxes(self._connection, self._index)
 
     def load_some_words(self) -> bool:
         """Load some of the vocabulary for searches; return whether more is left."""

@@ -5,30 +5,30 @@ No index has them, so each search for tasks would otherwise read all notes.
 
 import hashlib
 import re
-from typing import Any, Final
+from collections.abc import Collection
+from typing import Final
 
 import apsw
-import msgspec
+
+from crdt.index.graph_index import GraphIndex
+from crdt.store.bodies import body_hashes
 
 _BOXES: Final = {
     "task-todo": re.compile(r"\[ \](?!\S)"),
     "task-done": re.compile(r"\[[^\] ]\](?!\S)"),
 }
-# Properties and the text of a file may have tasks, too.
-_ONLY_BODIES: Final = (
-    "SELECT node.id, text_hash FROM json_each(?) CROSS JOIN node ON node.id = value"
-    " CROSS JOIN body ON body.node = node.id WHERE node.type != 'file'"
-    r" AND NOT ifnull(metadata GLOB '*[[]?]*' OR metadata GLOB '*[[]\?]*', 0)"
+_ELSEWHERE: Final = (
+    "SELECT id FROM node WHERE has_body AND"
+    r" (type = 'file' OR metadata GLOB '*[[]?]*' OR metadata GLOB '*[[]\?]*')"
 )
 
 
 class Checkboxes:
-    """The kinds of checkbox in the texts that one reader has seen."""
+    """The kinds of checkbox in the texts that searches have read."""
 
-    def __init__(self, connection: apsw.Connection) -> None:
+    def __init__(self, connection: apsw.Connection, index: GraphIndex) -> None:
         self._connection = connection
-        self._seen: dict[int, tuple[bytes, str]] = {}
-        """By node number: the hash of its text, and the names of its kinds."""
+        self._seen = index.checkboxes
 
     def learn(self, number: int, text: str) -> bool:
         """Record the checkboxes in a node's text; return whether it has any."""
@@ -37,10 +37,17 @@ class Checkboxes:
             self._seen[number] = hashlib.sha256(text.encode()).digest(), kinds
         return bool(kinds)
 
-    def lacking(self, operator: str) -> list[int]:
-        """Return the numbers of the nodes known to have no task for an operator."""
-        seen = {at: e for at, (e, kinds) in self._seen.items() if operator not in kinds}
-        rows: list[Any] = self._connection.execute(
-            _ONLY_BODIES, (msgspec.json.encode([*seen]).decode(),)
-        ).fetchall()
-        return [number for number, text_hash in rows if seen[number] == text_hash]
+    def lacking(self, operators: Collection[str]) -> set[int]:
+        """Return the nodes whose texts are known to have no task for any operator."""
+        seen = {
+            number: text_hash
+            for number, (text_hash, kinds) in self._seen.copy().items()
+            if not (kinds and any(each in kinds for each in operators))
+        }
+        return {
+            at for at, _ in seen.items() & body_hashes(self._connection, seen).items()
+        }
+
+    def elsewhere(self) -> set[int]:
+        """Return the nodes with a text whose properties or file may have tasks, too."""
+        return {number for (number,) in self._connection.execute(_ELSEWHERE)}

@@ -82,7 +82,7 @@ class Filter:
         texts: TextSearch,
         vocabulary: Vocabulary,
         tagged: Callable[[str], list[int]],
-        checkboxes: Checkboxes,
+        checkboxes: Checkboxes | None,
     ) -> None:
         update_vocabulary(texts.connection, vocabulary)
         self._texts = texts
@@ -185,15 +185,9 @@ class Filter:
         if name in {"path", "file"}:
             return self._with_path(part, is_whole=name == "path")
         bounds = self._with_text(condition, with_names=False)
-        return self._with_tasks(name, bounds) if name.startswith("task") else bounds
-
-    def _with_tasks(self, name: str, bounds: _Bounds) -> _Bounds:
-        def holds(node: WrittenTexts) -> bool:
-            self._checkboxes.learn(node.number, node.body)
-            return bounds.holds(node)
-
-        lacking = _bits(self._checkboxes.lacking(name))
-        return _known(0, bounds.possible & ~lacking, holds)
+        if self._checkboxes and name.startswith("task") and bounds.possible == _ALL:
+            return _with_tasks(self._checkboxes, name, bounds)
+        return bounds
 
     def _with_text(self, condition: SearchCondition, *, with_names: bool) -> _Bounds:
         sure, with_text = 0, True
@@ -252,6 +246,17 @@ class Filter:
     def _query_words(self, text: Text) -> Sequence[QueryWord]:
         self.limit.check()
         return words_of(text, self._forms, self._texts.count)
+
+
+def _with_tasks(checkboxes: Checkboxes, name: str, bounds: _Bounds) -> _Bounds:
+    """Narrow the bounds of a task operator that has no word to narrow them."""
+
+    def holds(node: WrittenTexts) -> bool:
+        checkboxes.learn(node.number, node.body)
+        return bounds.holds(node)
+
+    lacking = checkboxes.lacking([name])
+    return _known(0, ~_bits(lacking and lacking - checkboxes.elsewhere()), holds)
 
 
 def _needed(condition: SearchCondition, expression_of: Callable[[Text], str]) -> str:

@@ -66,9 +66,9 @@ def task_operators(condition: SearchCondition | None) -> list[Within]:
 class TaskSearch:
     """Searches through the connection of one reader."""
 
-    def __init__(self, connection: apsw.Connection) -> None:
+    def __init__(self, connection: apsw.Connection, checkboxes: Checkboxes) -> None:
         self._connection = connection
-        self.checkboxes = Checkboxes(connection)
+        self._checkboxes = checkboxes
 
     def find(
         self, query: QueryCondition, notes: Filter, scopes: Sequence[NodeScope]
@@ -94,12 +94,13 @@ class TaskSearch:
         ]
         is_only_task = condition == And((*task_operators(condition)[:1],))
         may_match, matches = notes.tests(condition)
+        lacking = self._checkboxes.lacking([name for name, _ in tests])
         for (number,) in self._bodies(scopes):
-            if not may_match(number):
+            if number in lacking or not may_match(number):
                 continue
             notes.limit.check()
             text = load_text(self._connection, number)
-            has_boxes = self.checkboxes.learn(number, text)
+            has_boxes = self._checkboxes.learn(number, text)
             tasks = [
                 task
                 for task in (read_tasks(text) if has_boxes else ())

@@ -65,6 +65,7 @@ class StoreScrub:
                     return replace(progress, last_block=last)
             case ScrubStage.INDEX_BEGIN:
                 self._writer.index.vocabulary.clear()
+                self._writer.index.checkboxes.clear()
                 merge_all_texts(self._connection, is_first=True)
             case ScrubStage.INDEX:
                 if merge_all_texts(self._connection, is_first=False):

@@ -58,7 +58,9 @@ def test_a_note_without_tasks_is_read_again_only_after_a_change(home, monkeypatc
         filters, "read_node", lambda *e: read.append(e) or read_node(*e)
     )
 
-    matching(home.reader, "task-todo:/sail/")
+    device = home.device
+    with ScopedReader(device.database, device.replica.index, NodeScope()) as reader:
+        matching(reader, "task-todo:/sail/")
     assert len(read) == 1
 
     home.write(PutBody("plain", "- [ ] sail"))
