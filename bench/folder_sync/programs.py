@@ -112,7 +112,14 @@ class Fractality:
         return _megabytes_in(self._root / "desk")
 
     def _run(self, home: Path) -> None:
-        daemon = DaemonProcess(home, embeddings=self._embeddings, program=self._program)
+        daemon = DaemonProcess(
+            home,
+            embeddings=self._embeddings,
+            program=self._program,
+            variables={
+                "FRACTALITY_AUTOMATIC_BACKUPS": "false"
+            },  # it would hit any step
+        )
         self.daemons.append(self._stack.enter_context(daemon))
         self.processes.append(daemon.pid)
 

@@ -71,9 +71,11 @@ def steps(scene: SweepScene) -> list[SweepStep]:
     vault, assistant = scene.vault, SweptAssistant(scene)
     tool, long = assistant.tool, vault.long_note
     search, recent = tool("search", text=vault.word), tool("recent_thoughts")
+    tasks = tool("search", text="task-todo:/@Ben/", syntax="operators")
     reads = {
         "search": search,
-        "search, tasks": tool("search", text="task-todo:/@Ben/", syntax="operators"),
+        "search, tasks": tasks,
+        "search, tasks again": tasks,
         "list_folder, the largest": tool("list_folder", folder=vault.largest_folder),
         "read_thought": tool("read_thought", key="Mill 7"),
         "read_thought, the long note": tool("read_thought", key=long),
