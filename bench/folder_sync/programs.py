@@ -112,13 +112,13 @@ class Fractality:
         return _megabytes_in(self._root / "desk")
 
     def _run(self, home: Path) -> None:
+        # A backup would hit any step. Older releases refuse the setting.
+        variables = {"FRACTALITY_AUTOMATIC_BACKUPS": "false"}
         daemon = DaemonProcess(
             home,
             embeddings=self._embeddings,
             program=self._program,
-            variables={
-                "FRACTALITY_AUTOMATIC_BACKUPS": "false"
-            },  # it would hit any step
+            variables=variables if self._program == PROGRAM else None,
         )
         self.daemons.append(self._stack.enter_context(daemon))
         self.processes.append(daemon.pid)
