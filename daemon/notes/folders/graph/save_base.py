@@ -29,6 +29,7 @@ from typing import Final
 import msgspec
 
 from crdt.merging.merge_check import is_same_line
+from crdt.merging.wrapping import Wrapping
 from crdt.yjs.text_difference import (
     TextChange,
     applied,
@@ -223,9 +224,10 @@ def _has_removed_line(note: _Versions) -> bool:
 
 def _traces(note: _Versions, is_elsewhere: Callable[[str], bool]) -> int:
     """Count the lines that the change added and the save kept or moved to another file;
-    0 if so few could be a coincidence.
+    0 if so few could be a coincidence. A rewrapped paragraph counts as one line.
     """
-    old, new, saved = map(_lines, (note.old, note.new, note.saved))
+    joined = Wrapping([f"{each}\n" for each in msgspec.structs.astuple(note)]).texts
+    old, new, saved = map(_lines, joined)
     arrived = {_letters(e): e for e in sorted(new - old) if not _COMMON_LINE.match(e)}
     in_old = _shared_lengths(arrived, {*map(_letters, old)})
     in_saved = _shared_lengths(arrived, {*map(_letters, saved - old)})

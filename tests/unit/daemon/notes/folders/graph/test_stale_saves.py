@@ -755,6 +755,25 @@ def test_a_stale_save_that_wraps_anew_undoes_nothing(two, arrival, edit):
     assert {each.kind for each in listed(two[1])} == {"stale_save"}
 
 
+def test_wrapping_an_arrived_paragraph_anew_is_no_stale_save(two):
+    """The save keeps none of the arrived lines, but nearly all their words."""
+    plan = (
+        "We meet at the station at eight and take the first train to the valley, where "
+        "the path follows the river for two hours before it climbs through the forest "
+        "to the hut below the pass, which is open until October."
+    )
+    arrive(two, "Trip\n", "Trip\n\n" + wrapped(plan))
+    edited = "Trip\n\n" + wrapped(
+        plan.replace("at eight", "at a quarter past eight sharp")
+    )
+
+    two[0].write("tea.md", edited)
+    exchange(*two)
+
+    assert two[1].read() == {"tea.md": edited}
+    assert not listed(two[1])
+
+
 def test_a_stale_save_that_renumbers_deletes_no_step(two):
     """The numbers of the other steps are no sign that it has seen the new one."""
     arrive(two, numbered(*STEPS), numbered("Turn off the power.", *STEPS))
