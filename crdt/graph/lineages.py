@@ -28,13 +28,13 @@ type _Name = tuple[str, NodeKey, str] | str
 
 
 class LineageRecord(msgspec.Struct, frozen=True, array_like=True):
-    """Tells the members of a space that a node there has been in a shared space."""
+    """Tells the members of a space that a node there has been in another space."""
 
     time_ms: int
     key: NodeKey
     incarnations: tuple[str, ...]
     tags: tuple[str, ...]
-    """The `lineage_tags` of its other shared nodes."""
+    """The `lineage_tags` of its other nodes."""
 
 
 class Lineage(msgspec.Struct):
@@ -51,12 +51,12 @@ class Lineage(msgspec.Struct):
 
 
 def lineage_key(person_secret: bytes) -> bytes:
-    """Return the key of a shared space's tags, which only its members have."""
+    """Return the key of a space's tags, which only its members have."""
     return derive(person_secret, "lineage key")
 
 
 def lineage_tags(key: bytes, note: NoteRef) -> list[str]:
-    """Return the names of a shared note for use in other spaces."""
+    """Return the names of a note for use in other spaces."""
     texts = (f"{note.key} {each}".encode() for each in note.incarnations)
     return [hmac.digest(key, each, "sha256").hex()[:_TAG_DIGITS] for each in texts]
 

@@ -209,8 +209,7 @@ def _notice(pair: Duplicate) -> Attention:
         return edited_while_moved(pair.note.path, pair.latest.path)
     cause = Message(
         "attention.moved_twice",
-        "two computers took it to different places, so you have it twice. The other is"
-        " {path}",
+        "it was moved, and now you have it twice. The other is {path}",
         path=pair.latest.path,
     )
     return Attention("notice", "conflict", pair.note.path, cause, _MOVED_TWICE_FIX)

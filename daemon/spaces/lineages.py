@@ -1,7 +1,7 @@
 """Reads the lineages of a person's notes, and tells members of their moves."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence, Set
 from functools import partial
 from typing import Final
 
@@ -18,12 +18,16 @@ from crdt.graph.moves import PERSONAL, Move, MoveGraph, NoteRef, recording
 from crdt.graph.origin import has_left, was_erased_unaware
 from crdt.ids import DeviceId, NodeKey
 from crdt.read_model.moved_notes import count_records, read_records, with_lineage_marks
+from crdt.read_model.origins import read_source_nodes, source_names
 from crdt.read_model.past.node_past import MONTH_MS, UNDO_REQUEST
 from crdt.replica.replica import Replica
 from crdt.store.change_feed import LAST_SEQUENCE
+from crdt.store.database import Connection
 from daemon.spaces.open_space import RunningSpace
 
 _MOST_TAGS: Final = 16
+type _Tagged = tuple[NoteRef, Sequence[str], int]
+"""A note, its tags, and the time at which it came to its node."""
 
 
 class SpaceMarks:
@@ -87,6 +91,8 @@ class PersonLineages:
         self.state: object = None
         """It changes with the records and marks, also if the lineages stay equal."""
         self._announced: object = None
+        self._restored: tuple[Set[str], list[_Tagged]] = frozenset(), []
+        """The tags of moves without a record, and the personal notes that have one."""
 
     async def update(
         self, spaces: Mapping[str, RunningSpace], graph: MoveGraph
@@ -99,8 +105,14 @@ class PersonLineages:
         }
         for name, each in marks.items():
             await each.update(spaces[name])
-        state = graph, [(each, each.version) for each in marks.values()]
+        folders = spaces[PERSONAL].notes_folders.running()
+        added_ms = max((folder.added_ms for folder, _ in folders), default=0)
+        state = graph, added_ms, [(each, each.version) for each in marks.values()]
         if state != self.state:
+            tags = _unrecorded(marks, graph, spaces[PERSONAL].wall_ms(), added_ms)
+            if tags != self._restored[0]:
+                run = spaces[PERSONAL].owner.run
+                self._restored = tags, await run(partial(_with_tags, tags))
             self.marks, self.state = marks, state
             self.all = self._grouped(spaces, [*graph.moves, *self.unsharings()])
 
@@ -131,9 +143,7 @@ class PersonLineages:
                 time_ms = lineage.notes[note]
                 record = LineageRecord(time_ms, note.key, note.incarnations, tags)
                 due[note.space].append(record)
-        for name, records in due.items():
-            space = spaces[name]
-            await space.owner.run(partial(_write, records, space.wall_ms()))
+        await _write_all(due, spaces)
         self._announced = state
 
     def _shared_ends(
@@ -153,7 +163,7 @@ class PersonLineages:
     def _grouped(
         self, spaces: Mapping[str, RunningSpace], moves: Sequence[Move]
     ) -> list[Lineage]:
-        tagged: list[tuple[NoteRef, Sequence[str], int]] = [
+        tagged: list[_Tagged] = [
             (NoteRef(name, each.key, each.incarnations), each.tags, each.time_ms)
             for name, marks in self.marks.items()
             for each in marks.records
@@ -168,13 +178,65 @@ class PersonLineages:
             if known and note.space in keys
             if (tags := known.intersection(lineage_tags(keys[note.space], note)))
         )
-        return lineages(moves, tagged)
+        return lineages(moves, [*tagged, *self._restored[1]])
+
+
+async def announce_moved_in(
+    moves: Iterable[Move], spaces: Mapping[str, RunningSpace]
+) -> None:
+    """Tag the shared successors of personal notes, which an older backup still has."""
+    key = lineage_key(spaces[PERSONAL].identity.person_secret)
+    due = defaultdict[str, list[LineageRecord]](list)
+    for move in moves:
+        if move.source.space == PERSONAL != (to := move.target).space:
+            tags = (*lineage_tags(key, move.source),)[:_MOST_TAGS]
+            record = LineageRecord(move.time_ms, to.key, to.incarnations, tags)
+            due[to.space].append(record)
+    await _write_all(due, spaces)
+
+
+def _unrecorded(
+    marks: Mapping[str, SpaceMarks], graph: MoveGraph, now_ms: int, added_ms: int
+) -> set[str]:
+    """Return the tags of the recent moves that the personal space has no record of, and
+    that precede its vault here. A restore may have lost those records.
+    """
+    targets = {each.target for each in graph.moves}
+    return {
+        tag
+        for name, space in marks.items()
+        for each in space.records
+        if now_ms - MONTH_MS < each.time_ms < added_ms
+        if NoteRef(name, each.key, each.incarnations) not in targets
+        for tag in each.tags
+    }
+
+
+def _with_tags(tags: Set[str], replica: Replica) -> list[_Tagged]:
+    """Return the visible personal notes and attachments that have one of some tags."""
+    key = lineage_key(replica.identity.person_secret)
+
+    def find(store: Connection) -> list[_Tagged]:
+        nodes = (e for at in source_names(store) for e in read_source_nodes(store, at))
+        notes = (NoteRef.of(PERSONAL, each) for each in nodes)
+        found = ((note, lineage_tags(key, note)) for note in notes)
+        return [(note, own, 0) for note, own in found if not tags.isdisjoint(own)]
+
+    return replica.read_store(find) if tags else []
 
 
 def _keys(spaces: Mapping[str, RunningSpace]) -> dict[str, bytes]:
     """Return the `lineage_key` of each shared space."""
     shared = (each for each in spaces.items() if each[0] != PERSONAL)
     return {name: lineage_key(each.identity.person_secret) for name, each in shared}
+
+
+async def _write_all(
+    records: Mapping[str, Sequence[LineageRecord]], spaces: Mapping[str, RunningSpace]
+) -> None:
+    for name in sorted(records.keys() & spaces.keys()):
+        space = spaces[name]
+        await space.owner.run(partial(_write, records[name], space.wall_ms()))
 
 
 def _write(records: Sequence[LineageRecord], now_ms: int, replica: Replica) -> None:

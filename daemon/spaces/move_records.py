@@ -25,6 +25,7 @@ from crdt.store.sources.departures import (
 from crdt.store.sources.notes_folders import read_agreed, read_notes_folders
 from daemon.notes.folders.in_owner import in_groups
 from daemon.notes.folders.match.evidence import identities
+from daemon.spaces.lineages import announce_moved_in
 from daemon.spaces.moved_conflicts import carry_conflicts
 from daemon.spaces.open_space import RunningSpace
 
@@ -82,6 +83,9 @@ class MoveRecords:
         ]
         for group in in_groups(moves, _GROUP):
             await carry_conflicts(group, spaces)
+            # A whole folder would get a notice for each note.
+            single = [e for e in group if not pending[e.source.key].shared_folder]
+            await announce_moved_in(single, spaces)
             await self._personal.owner.run(
                 partial(_apply_records, moves=group, now_ms=now_ms)
             )

@@ -1,8 +1,11 @@
 """A note that moves have left in two places is named, compared and settled."""
 
+import shutil
+
 import pytest
 
 from tests.support.daemons.daemons import wait_until
+from tests.support.daemons.device_groups import peer_port
 from tests.support.daemons.households import (
     codes,
     files_of,
@@ -16,6 +19,7 @@ from tests.support.daemons.households import (
 )
 from tests.support.daemons.spaces import in_space, new_space
 from tests.system.test_late_changes import NOTE, move, pause
+from tests.system.test_restore_resume import resume
 from tests.system.test_sharing import two_computers
 
 FILES = {"family/List.md": "eggs\n", "Dose.md": NOTE(2)}
@@ -139,3 +143,36 @@ def test_every_computer_names_a_note_that_has_outlived_its_erasure():
         pause(desk, is_paused=False)
 
         wait_until(lambda: "attention.erased_while_moved" in codes(ada) & codes(desk))
+
+
+def test_a_restore_names_a_note_that_was_moved_in_after_its_backup():
+    """The only computer is lost with its vault, and with the record of the move."""
+    with household() as house:
+        ada, bob = house.first("ada"), house.first("bob")
+        save(ada, FILES | {"Diary.md": "Private.\n"})
+        house.keep_vaults(ada, bob)
+        join_with_folder(ada, share(ada), bob)
+        wait_calm(ada, bob)
+        run(ada, "backup", backup := house.folder / "backup")
+        body = {
+            "paths": [str(vault(ada) / "Dose.md")],
+            "to": str(vault(ada) / "family"),
+        }
+        assert ada.api.request("POST", "/v1/spaces/move", body).status == 200
+        wait_until(lambda: "family/Dose.md" in files_of(bob))
+        wait_calm(ada, bob)
+        assert not duplicates(ada)
+        ada.stop()
+        shutil.rmtree(vault(ada))
+
+        new = house.regained("new", "ada", "restore", backup)
+        assert resume(new, {vault(ada): vault(new)}) == {"missing": []}
+        run(new, "--space", "family", "peers", "--add", f"127.0.0.1:{peer_port(bob)}")
+
+        wait_until(lambda: "attention.moved_twice" in codes(new))
+        (pair,) = duplicates(new)
+        assert {e["path"] for e in pair.values()} == {"family/Dose.md", "Dose.md"}
+        assert not duplicates(bob)
+        assert settle(new, pair, "first" if pair["first"]["space"] else "second") == 204
+        wait_until(lambda: "Dose.md" not in files_of(new))
+        assert {*files_of(new)} == {"Diary.md", "family/Dose.md", "family/List.md"}

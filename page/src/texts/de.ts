@@ -2289,7 +2289,7 @@ export const messages: MessageTable = {
   "attention.erased_while_moved.fix": "Wenn sie verschwinden soll, lösche sie auch hier endgültig.",
   "attention.fault": "ein interner Fehler ({errors}) hat eine Verbindung oder eine Übertragung beendet",
   "attention.fault.fix": "Es wird erneut versucht. Das ist ein Programmfehler: Bitte melde ihn, mit dem Protokoll.",
-  "attention.moved_twice": "zwei Computer haben sie an verschiedene Orte gebracht; nun hast du sie doppelt. Die andere ist {path}",
+  "attention.moved_twice": "sie wurde verschoben; nun hast du sie doppelt. Die andere ist {path}",
   "attention.moved_twice.fix": "Vergleiche die beiden Notizen, und lösche eine.",
   "attention.saved_after_move": "sie wurde hier gespeichert, nachdem sie verschoben oder umbenannt worden war; ihre Änderungen stehen deshalb in {path}",
   "attention.saved_after_move.fix": "Öffne jene Datei in deinem Editor. Wenn die Notiz hierher gehört, verschiebe die Datei zurück.",

@@ -34,11 +34,13 @@ from crdt.graph.origin import (
     became,
     file_time,
     is_erased,
+    is_marked,
     is_mixture,
     item_in,
     moved_to,
+    was_moved,
 )
-from crdt.graph.records import Metadata
+from crdt.graph.records import Metadata, Node
 from crdt.ids import NodeKey
 from crdt.read_model.graph_view import any_node, visible_node
 from crdt.read_model.origins import item_keys
@@ -544,6 +546,8 @@ class FolderGraph:
                         commands += trash, Revive(key)
                     elif now is not None:
                         commands += said, KeepSubtopics(key), trash
+                    elif _is_only_deleted(version.node):
+                        commands += Revive(key), trash  # so a late edit follows it
                 elif is_changed:
                     changed.add(each.node)
                 elif to and now is None:
@@ -691,6 +695,10 @@ class FolderGraph:
         return NewNames(
             replica, self._source.notes(replica), self._source.shown, self.wall_ms
         )
+
+
+def _is_only_deleted(node: Node) -> bool:
+    return node.deleted_ms is not None and not (is_marked(node) or was_moved(node))
 
 
 def _renamed_while_unshared(
