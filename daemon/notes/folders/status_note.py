@@ -19,6 +19,7 @@ from urllib.parse import quote
 
 import msgspec
 
+from crdt.read_model.text_search.plain_text import plain_text
 from crdt.store.sources.notes_folders import content_digest
 from daemon.formats.escaping import escaped_foreign
 from daemon.formats.markdown.notes import MAX_NOTE_BYTES
@@ -88,7 +89,7 @@ def status_text(
         for mention in mentions:
             note = _link(mention.path.removesuffix(".md"), mention.path)
             lines.append(f"- {escaped_foreign(mention.member)} in {note}")
-            lines.append(f"    - {_side(mention.line)}")
+            lines.append(f"    - {_side(plain_text(mention.line))}")
         lines.append("")
     if conflicts:
         lines += "## Conflicts", "", _RESOLVING, ""

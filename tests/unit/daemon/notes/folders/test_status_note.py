@@ -16,6 +16,7 @@ from daemon.notes.folders.notes_disk import disk_at
 from daemon.notes.folders.status_note import (
     HEADER,
     ListedConflict,
+    ListedMention,
     ListedProblem,
     status_text,
     write_status,
@@ -40,6 +41,21 @@ def test_other_peoples_text_links_nothing(tmp_path):
     assert len(links) == 1
     assert "(./a%20%281%29/b%23c.md)" in text
     assert " #tag" not in text
+
+
+@pytest.mark.parametrize(
+    ("line", "shown"),
+    [
+        ("> - **Ana** (2027-01-08): Right, @Ben?", "Ana (2027-01-08): Right, @Ben?"),
+        ("- [ ] @Ben reads [[Plans/Roof|the plan]]", "@Ben reads the plan"),
+        (r"@Ben \!\[\[Diary\]\]", r"@Ben !\[\[Diary\]\]"),
+    ],
+)
+def test_a_mention_is_shown_without_its_markup(line, shown):
+    """What then looks like markup is still escaped."""
+    text = status_text([], [], URL, [ListedMention("Ana", "Plan.md", line)])
+
+    assert f"    - {shown}" in text.splitlines()
 
 
 def test_only_its_own_file_is_replaced_or_removed(tmp_path):
