@@ -1,7 +1,9 @@
 """Finds the notes that an interrupted `space move` has left in two spaces."""
 
 from functools import partial
+from typing import Final
 
+from crdt.graph.origin import item_in
 from crdt.index.graph_index import VISIBLE
 from crdt.read_model.graph_view import visible_node
 from crdt.replica.replica import Replica
@@ -9,6 +11,8 @@ from crdt.store.space_state import BegunMove
 from daemon.spaces.person import PersonSpaces
 from daemon.system.attention import Attention
 from fractality_client.messages import Message
+
+_PERSONAL: Final = Message("move.personal_space", "Personal")
 
 
 async def half_moved(person: PersonSpaces) -> list[Attention]:
@@ -26,10 +30,13 @@ async def half_moved(person: PersonSpaces) -> list[Attention]:
             cause = Message(
                 "move.in_both_spaces",
                 "its move to {space} was interrupted, so both spaces have it",
-                space=target.identity.person_name,
+                space=_PERSONAL
+                if target is person.personal
+                else target.identity.person_name,
             )
             fix = Message("move.in_both_spaces.fix", "Delete one of the two.")
-            found.append(Attention("notice", "space", node.label, cause, fix))
+            name = item_in(node.metadata) or node.label or node.key
+            found.append(Attention("notice", "space", name, cause, fix))
     return found
 
 

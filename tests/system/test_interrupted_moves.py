@@ -12,6 +12,7 @@ from tests.support.daemons.daemons import Daemon, environment, node_path, wait_u
 from tests.support.daemons.device_groups import start
 from tests.support.daemons.failing_program import PROGRAM as FAILING
 from tests.support.daemons.households import (
+    attention,
     codes,
     files_of,
     household,
@@ -127,22 +128,32 @@ def test_embeds_that_had_to_wait_are_updated_after_a_kill(shared):
     wait_calm(ada)
 
 
-def test_a_note_that_a_kill_leaves_in_both_spaces_is_named(shared):
+@pytest.mark.parametrize(
+    ("key", "name", "to"),
+    [("plan", "A plan", "family"), ("List", "List.md", "Personal")],
+)
+def test_a_note_that_a_kill_leaves_in_both_spaces_is_named(shared, key, name, to):
     """The notice outlasts a restart, and ends with one of the two."""
     ada, space = shared
+    ada.api.put_node("plan", "A plan")
+    (own,) = (e["id"] for e in ada.api.get("/v1/spaces")["items"] if e["personal"])
+    source, target = (space, own) if to == "Personal" else (own, space)
     assert ada.stop() == 0
     failing = environment(FAILING="daemon.api.graph.space_moves._trash")
     dying = start(Daemon(ada.home, variables=failing, program=FAILING, is_forked=False))
     try:
-        dying.api.put_node("plan", "A plan")
-        moved = dying.api.request("POST", "/v1/nodes/plan/move", {"to": space})
-        assert moved.status == 500
+        api = in_space(dying, source)
+        assert (
+            api.request("POST", node_path(key, "/move"), {"to": target}).status == 500
+        )
     finally:
         dying.kill()
 
     start(ada)
     wait_until(lambda: "move.in_both_spaces" in codes(ada))
-    assert ada.api.request("DELETE", "/v1/nodes/plan").status < 300
+    cause = f"its move to {to} was interrupted, so both spaces have it"
+    assert (name, cause) in [(e["subject"], e["cause"]) for e in attention(ada)]
+    assert in_space(ada, source).request("DELETE", node_path(key)).status < 300
     assert "move.in_both_spaces" not in codes(ada)
 
 

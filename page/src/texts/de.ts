@@ -2786,6 +2786,7 @@ export const messages: MessageTable = {
   "move.not_copied": "Nicht alle eingebetteten Anhänge ließen sich kopieren. Deshalb wurde keine Notiz verschoben oder neu geteilt. {reason}",
   "move.not_relinked": "die Dateien sind an ihrem Platz, aber die Einbettungen in {count} davon, etwa in {name}, werden erst später angepasst. {reason}",
   "move.original_kept": "Die Notiz wurde kopiert, aber das Original ließ sich nicht löschen. Beide Bereiche haben sie jetzt. {reason}",
+  "move.personal_space": "Persönlich",
   "move.read_only": "Um eine Notiz zu verschieben, musst du in beiden Bereichen schreiben dürfen. Nichts wurde geändert.",
   "move.same_space": "Die Notiz ist schon in diesem Bereich.",
   "move.stayed": "{count} von {total} Dateien wurden nicht verschoben, etwa {name}. {reason}",
