@@ -6,11 +6,12 @@ It also splits the newest files between the devices, see `split_notes`.
 """
 
 import random
+import re
 import subprocess
 import sys
 from collections import Counter
 from functools import partial
-from itertools import islice
+from itertools import islice, pairwise
 
 from crdt.merging.merge_check import doubtful_lines
 from crdt.read_model.conflicts import read_conflicts
@@ -22,6 +23,8 @@ from tests.support.replicas.mirrored import Mirrored, exchange
 
 OF_EACH = 200
 OF_EACH_LAW = 40
+FENCED = re.compile(r"^ *(```|~~~).*?^ *\1", re.MULTILINE | re.DOTALL)
+BLOCK_END = re.compile(r"\n(?=[ \t>]*(?:\r?\n|[-*+] |\d+[.)] |[#|]))")
 
 
 def run_git(repository, *arguments):
@@ -83,11 +86,36 @@ def verdict(base, *sides):
         return "WRONG: a value that nobody wrote"
     if len(files) > 1:
         return f"{kind}: two versions"
-    ones, twos = ([*map(words_of, each.splitlines())] for each in sides)
-    joined = [e for e in map(words_of, text.splitlines()) if e not in ones + twos]
-    if not all(any({*e} <= {*a, *b} for a in ones for b in twos) for e in joined):
+    if unwritten_lines(text, *sides):
         return "WRONG: a line that nobody wrote"
     return f"{kind}: recorded" if conflicts else f"{kind}: resolved"
+
+
+def unwritten_lines(text, *sides):
+    """Return the lines that are no merge of a line, or a paragraph, of each side.
+
+    A wrapped paragraph is merged as one line, so its line ends may move. But any two
+    neighbouring words must then be neighbours in a side, too.
+    """
+    lines = [[*map(words_of, each.splitlines())] for each in sides]
+    paragraphs = [
+        [*map(neighbours, BLOCK_END.split(FENCED.sub("", each)))] for each in sides
+    ]
+
+    def is_merged(wanted, ones, twos):
+        return any(wanted <= {*a, *b} for a in ones for b in twos)
+
+    return [
+        line
+        for line in text.splitlines()
+        if words_of(line) not in lines[0] + lines[1]
+        and not is_merged({*words_of(line)}, *lines)
+        and not (neighbours(line) and is_merged(neighbours(line), *paragraphs))
+    ]
+
+
+def neighbours(text):
+    return {*pairwise(each for each in words_of(text) if each.strip())}
 
 
 def words(text):
