@@ -338,6 +338,7 @@ def test_notes_of_notion_have_plain_names(person):
         f"Plan {plan}/Todo {one}.md": "# Todo\n\none\n",
         f"Plan {plan}/a.png": "picture",
         "index.md": f"[Plan](Plan%20{plan}.md)\n",
+        "index.html": f'<a href="./Plan%20{plan}.md">Plan</a>',
     }
 
     person.take_in("Notion", files)
@@ -345,6 +346,7 @@ def test_notes_of_notion_have_plain_names(person):
     links = "[a](Plan/Todo.md) [b](Plan/Todo%201.md)"
     assert person.exported() == {
         "Plan.md": f"# Plan\n\n{links} ![](Plan/a.png)\n",
+        "index.html": '<a href="./Plan.md">Plan</a>',
         "Plan/Todo.md": "# Todo\n\none\n",
         "Plan/Todo 1.md": "# Todo\n\n[up](../Plan.md) two\n",
         "Plan/a.png": "picture",

@@ -66,6 +66,10 @@ def _is_takeout_index(file: WaitingFile) -> bool:
     return name == "archive_browser.html" or _TAKEOUT_INDEX in file.content.read()
 
 
+def _is_index_page(file: StreamedFile) -> bool:
+    return posixpath.basename(file.path) == "index.html" and file.size <= MAX_NOTE_BYTES
+
+
 class ConversionOptions(msgspec.Struct, frozen=True):
     """The context of an import, besides its files."""
 
@@ -122,6 +126,10 @@ class NoteFinder:
                 path = names.path(file.path)
                 content = names.content(file.content, file.path)
                 yield ArchivedFile(path, content, file.modified_ms)
+            elif isinstance(file, StreamedFile) and _is_index_page(file):
+                page = names.index_page(b"".join(file.chunks), file.path)
+                path = names.path(file.path)
+                yield StreamedFile(path, len(page), iter((page,)), file.modified_ms)
             else:
                 yield replace(file, path=names.path(file.path))
 

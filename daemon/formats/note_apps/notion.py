@@ -1,10 +1,13 @@
 """Takes Notion's ids out of the names of files and folders, and out of links."""
 
+import html
+import posixpath
 import re
 from collections import defaultdict
 from collections.abc import Iterator
 from contextlib import suppress
 from typing import Final
+from urllib.parse import unquote
 
 from daemon.formats.markdown.links import Dialect, link_places, replaced
 from daemon.formats.markdown.note_index import absolute_target
@@ -13,6 +16,7 @@ from daemon.formats.numbered_names import numbered_names
 
 _ID: Final = re.compile(r"(?<=[^/])( |%20)([0-9a-f]{32})(?=(?:_all)?(?:\.\w+)?(?:/|$))")
 _ANY_ID: Final = re.compile(rb"(?: |%20)[0-9a-f]{32}")
+_RELATIVE_HREF: Final = re.compile(r'(?<=href=")(?![a-z]+:|//)[^"]+(?=")')
 
 
 def has_id(path: str) -> bool:
@@ -50,6 +54,17 @@ class PlainNames:
                 changes.append((start, end, self._without_ids(text[start:end])))
             return replaced(text, changes).encode()
         return content
+
+    def index_page(self, content: bytes, path: str) -> bytes:
+        """Return the `index.html` at `path`, with links that have no ids."""
+
+        def plain(href: re.Match[str]) -> str:
+            target = posixpath.join(path, "..", unquote(html.unescape(href[0])))
+            self.path(posixpath.normpath(target))
+            return self._without_ids(href[0])
+
+        text = _RELATIVE_HREF.sub(plain, content.decode(errors="surrogateescape"))
+        return text.encode(errors="surrogateescape")
 
     def _without_ids(self, text: str) -> str:
         return _ID.sub(lambda e: self._numbers.get(e[2], "").replace(" ", e[1]), text)
