@@ -67,6 +67,13 @@ def ask_ben(page: Page) -> None:
     page.keyboard.type("?")
 
 
+def check_cursor(text: Locator) -> None:
+    """A member's cursor at the end of a comment is above its buttons."""
+    caret = box_of(text.locator(".other-caret"))
+    keep_picture(text.page, "comments-cursor")
+    assert caret["y"] < box_of(text.locator(".comment-buttons"))["y"] - 10
+
+
 def test_replies_that_were_written_apart_merge(
     browser: Browser, people: list[Daemon]
 ) -> None:
@@ -79,6 +86,8 @@ def test_replies_that_were_written_apart_merge(
         open_plan(page, ana, space).click()
         ask_ben(page)
         expect_body(of_ben, "plan", PLAN.format(ASKED))
+        with signed_in(browser, ben.api) as other:
+            check_cursor(open_plan(other, ben, space))
 
         ben.stop()
         page.get_by_role("button", name="Reply").click()

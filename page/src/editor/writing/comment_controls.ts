@@ -73,7 +73,8 @@ class Buttons extends WidgetType {
 }
 
 function buttonsOf({ state, viewport }: EditorView) {
-  const buttons = Decoration.widget({ widget: new Buttons(nameIn(state) !== null), side: 1 });
+  // After the cursors of others, whose side is 1.
+  const buttons = Decoration.widget({ widget: new Buttons(nameIn(state) !== null), side: 2 });
   const ranges: Range<Decoration>[] = [];
   syntaxTree(state).iterate({
     ...viewport,
