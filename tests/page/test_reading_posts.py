@@ -13,6 +13,7 @@ from tests.page.writing import choose_action
 from tests.support.daemons.browser import (
     NARROW,
     barriers,
+    box_of,
     keep_picture,
     open_address,
     signed_in,
@@ -115,6 +116,11 @@ def test_new_posts_are_counted_until_they_are_seen(browser, circle):
     with signed_in(browser, circle.members[0].api) as page:
         count = page.get_by_role("banner").locator(".new-badge")
         expect(count).to_have_text("3")
+        keep_picture(page, "badge")
+        views = page.locator(".sidebar-foot")
+        label = box_of(views.get_by_text("Recent notes"))
+        icon = box_of(views.get_by_role("link", name="Trash").locator("svg"))
+        assert icon["x"] - label["x"] - label["width"] >= 16
         go(page, circle, "circles")
         new = page.get_by_role("region", name="New posts")
         new.get_by_role("link", name="Paging").click()
