@@ -141,9 +141,12 @@ def test_the_phrase_replaces_a_forgotten_passphrase(browser, tmp_path):
 
 
 def test_a_picture_that_members_lack_is_shared_by_a_button(browser, tmp_path):
-    """The list of what needs attention offers more than the command."""
+    """Its dialog lists only what is not shared yet, all of it, and a failure."""
     vault = tmp_path / "vault"
-    save_files(vault, {"Club/Plan.md": "![[map.png]]\n", "map.png": "a picture"})
+    pictures = ["map.png", *(f"photo {number}.png" for number in range(6))]
+    plan = "".join(f"![[{each}]]\n" for each in pictures)
+    files = {"Club/Plan.md": plan, "Club/attachments": "in the way of the copies"}
+    save_files(vault, files | {each: each for each in pictures})
     with serving(tmp_path / "home") as daemon:
         api = daemon.api
         api.request("POST", "/v1/notes-folders", {"path": str(vault)})
@@ -156,5 +159,12 @@ def test_a_picture_that_members_lack_is_shared_by_a_button(browser, tmp_path):
             dialog = page.get_by_role("dialog")
             dialog.get_by_role("checkbox").check()
             keep_picture(page, "remedy")
+            paths = dialog.locator(".space-paths")
+            expect(paths.get_by_role("listitem")).to_have_text(pictures)
+            assert paths.evaluate("list => list.scrollHeight <= list.clientHeight")
+            dialog.get_by_role("button", name="Share files").click()
+            expect(dialog.get_by_role("status")).to_contain_text("could be copied")
+            keep_picture(page, "remedy-failed")
+            (vault / "Club/attachments").unlink()
             dialog.get_by_role("button", name="Share files").click()
             assert wait_until(lambda: any((vault / "Club").rglob("map.png")), 30)

@@ -45,6 +45,25 @@ READ_ADVICE = """async (buttons) => {
     }
     return read;
 }"""
+BUTTONS = {
+    "attention.edit_moved_out": 2,
+    "attention.conflict_not_shared": 2,
+    "attention.erased_while_moved": 1,
+    "attention.not_shared": 1,
+    "attention.saved_after_move": 1,
+}
+"""Conflicts that the home screen lacks. A second button opens the trash."""
+NOT_AT_HOME = [
+    {"space": None, "level": "notice", "kind": "conflict", "subject": "Roof.md"}
+    | {"cause": "it moved", "fix": "Look at it."}
+    | {
+        "messages": {
+            "cause": {"code": code, "text": "it moved", "values": {}},
+            "fix": {"code": f"{code}.fix", "text": "Look at it.", "values": {}},
+        }
+    }
+    for code in BUTTONS
+]
 
 
 @pytest.fixture
@@ -151,7 +170,7 @@ def entries():
     ("locale", "advice"), [("en-GB", "What to do"), ("de-DE", "Was zu tun ist")]
 )
 def test_each_entry_has_a_button_and_no_command(browser, api, entries, locale, advice):
-    """Nor has the advice behind its button."""
+    """Nor has the advice behind its button. No button leads to an empty screen."""
     with signed_in(browser, api, locale=locale) as page:
         page.route(
             "**/v1/attention", lambda route: route.fulfill(json={"items": entries})
@@ -163,3 +182,16 @@ def test_each_entry_has_a_button_and_no_command(browser, api, entries, locale, a
 
         assert advised
         assert [*filter(COMMAND.search, shown.all_inner_texts() + advised)] == []
+
+        page.route("**/v1/attention", lambda e: e.fulfill(json={"items": NOT_AT_HOME}))
+        page.reload()
+        reminder = page.locator("a.fact-reminder")
+        expect(reminder).to_have_attribute("href", re.compile("#/settings/devices$"))
+        expect(shown).to_have_count(len(NOT_AT_HOME))
+        for line, count in zip(shown.all(), BUTTONS.values(), strict=True):
+            line.get_by_role("button", name=advice).click()
+            expect(page.get_by_role("dialog").get_by_role("button")).to_have_count(
+                count
+            )
+            keep_picture(page, f"advice-{count}")
+            page.keyboard.press("Escape")

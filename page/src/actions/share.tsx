@@ -116,17 +116,19 @@ interface CrossingProps {
   plan: Live<Answer<"POST /v1/spaces/share">>;
   withEmbedded: boolean;
   onChange: (withEmbedded: boolean) => void;
+  /** Whether members have the folder's own files already, so that none of them moves. */
+  isShared?: boolean;
 }
 
-export function Crossing({ plan, withEmbedded, onChange }: CrossingProps) {
+export function Crossing({ plan, withEmbedded, onChange, isShared }: CrossingProps) {
   if (plan.value === null) {
     return <ErrorLine problem={plan.problem} onRetry={plan.refresh} />;
   }
   const { files, embedded, embedded_notes: notes } = plan.value;
   return (
     <>
-      <p>{words.share.files(files.length)}</p>
-      <Paths paths={files} />
+      {!isShared && <p>{words.share.files(files.length)}</p>}
+      {!isShared && <Paths paths={files} />}
       {embedded.length > 0 && (
         <Checkbox name={words.share.embedded} isOn={withEmbedded} onChange={onChange} />
       )}

@@ -1,6 +1,7 @@
 // Keeps up to date on how many devices everything is safe.
 
 import { useEffect, useRef } from "preact/hooks";
+import { abilities } from "./abilities.ts";
 import { ask } from "./client.ts";
 import type { DaemonEvent } from "./event_stream.ts";
 import { usePolling } from "./polling.ts";
@@ -14,6 +15,13 @@ const ATTENTION_MS = 10_000;
 
 export function stopsSync({ level }: AttentionDocument): boolean {
   return level === "question" || level === "problem";
+}
+
+/** Whether the home screen has a card for a conflict. The others are only in the attention list. */
+export function isOnHomeScreen({ messages }: AttentionDocument): boolean {
+  const code = messages?.cause?.code ?? "";
+  const isDuplicate = /\.(?:edited_while_moved|moved_twice)$/.test(code); // a phone has no card for it
+  return code === "attention.conflict" || (abilities.canAdminister && isDuplicate);
 }
 
 /** Returns what needs attention in all spaces. No event tells of folders. */

@@ -5,8 +5,9 @@ import { Crossing } from "../actions/share.tsx";
 import { ask } from "../api/client.ts";
 import { askForPhrase } from "../api/phrase_request.ts";
 import type { AttentionDocument, FollowContent } from "../api/schema.ts";
+import { isOnHomeScreen } from "../api/sync_status.ts";
 import { useAnswer } from "../api/use_answer.ts";
-import { Form, Question } from "../shell/dialogs.tsx";
+import { Dialog, Form, Question } from "../shell/dialogs.tsx";
 import { PRIVATE } from "../shell/field.tsx";
 import { Button } from "../shell/pieces.tsx";
 import { go, settingsOf, type VaultPlace } from "../shell/route.ts";
@@ -56,7 +57,14 @@ export function Remedies({ entry }: { entry: AttentionDocument }) {
           {words[each].action}
         </Button>
       ))}
-      {asked === "share" && <ShareAgain path={path} to={id} onClose={close} />}
+      {asked === "share" && (
+        <ShareAgain
+          path={path}
+          to={id}
+          isShared={fix?.code === "attention.embeds.fix"}
+          onClose={close}
+        />
+      )}
       {asked === "recover" && <Recover onSend={follow} onClose={close} />}
       {asked !== null && asked !== "share" && asked !== "recover" && (
         <Question
@@ -74,21 +82,32 @@ export function Remedies({ entry }: { entry: AttentionDocument }) {
 /** Does the next step, or leads to it. The daemon's advice comes first, if it is more than a command. */
 function NextStep({ entry }: { entry: AttentionDocument }) {
   const [shown, show] = useState<string[] | null>(null);
-  const [name, run] = stepOf(entry);
+  const step = stepOf(entry);
+  const [name, run] = step ?? help;
   const advice = sentencesOf(entry, "fix");
+  const title = texts.spaces.attention.advice;
+  const close = () => show(null);
   return (
     <>
       <Button onClick={advice ? () => show([sentencesOf(entry, "cause"), advice]) : run}>
-        {advice ? texts.spaces.attention.advice : name}
+        {advice ? title : name}
       </Button>
-      {shown && (
+      {shown && step && (
         <Question
-          title={texts.spaces.attention.advice}
+          title={title}
           means={shown}
           action={name}
           onYes={async () => run()}
-          onClose={() => show(null)}
+          onClose={close}
         />
+      )}
+      {shown && !step && (
+        <Dialog title={title} onClose={close}>
+          <p class="soft">{shown.join(" ")}</p>
+          <div class="dialog-ways">
+            <Button onClick={close}>{texts.common.close}</Button>
+          </div>
+        </Dialog>
       )}
     </>
   );
@@ -96,10 +115,13 @@ function NextStep({ entry }: { entry: AttentionDocument }) {
 
 type Step = [name: string, run: () => unknown];
 
-function stepOf({ kind, space, messages }: AttentionDocument): Step {
+const help: Step = [texts.sidebar.help, () => window.open(TROUBLESHOOTING, "_blank", "noopener")];
+
+/** Returns null if no screen shows more than the entry does. */
+function stepOf(entry: AttentionDocument): Step | null {
+  const { kind, space, messages } = entry;
   const open = (...to: VaultPlace): Step => [texts.spaces.attention.open, () => go(...to)];
   const section = (name: string) => open(...settingsOf(space, name));
-  const help: Step = [texts.sidebar.help, () => window.open(TROUBLESHOOTING, "_blank", "noopener")];
   const byCode: Partial<Record<string, Step>> = {
     "sync.paused_here.fix": [
       texts.devices.resume,
@@ -110,10 +132,10 @@ function stepOf({ kind, space, messages }: AttentionDocument): Step {
     "attention.edit_moved_out.fix": open("trash"),
     "attention.unmatched.fix": section("devices"),
   };
-  const byKind: Record<typeof kind, Step> = {
+  const byKind: Record<typeof kind, Step | null> = {
     backup: section("backup"),
     circle: open("circles"),
-    conflict: open("home"),
+    conflict: isOnHomeScreen(entry) ? open("home") : null,
     deletion: section("devices"),
     device: [texts.devices.tryNow, () => ask("POST /v1/sync", { space, body: {} })],
     erasure: open("home"),
@@ -157,7 +179,14 @@ function Recover({ onSend, onClose }: RecoverProps) {
   );
 }
 
-function ShareAgain({ path, to, onClose }: { path: string; to: string; onClose: () => void }) {
+interface ShareAgainProps {
+  path: string;
+  to: string;
+  isShared: boolean;
+  onClose: () => void;
+}
+
+function ShareAgain({ path, to, isShared, onClose }: ShareAgainProps) {
   const plan = useAnswer("POST /v1/spaces/share", {
     body: { path, to, dry_run: true },
   });
@@ -169,13 +198,18 @@ function ShareAgain({ path, to, onClose }: { path: string; to: string; onClose: 
     <Form
       title={`${action}?`}
       action={action}
-      canSend={plan.value !== null}
+      canSend={plan.value !== null && (withEmbedded || !isShared)}
       onSend={share}
       onClose={onClose}
     >
       <p class="soft">{path}</p>
       <p class="soft">{means}</p>
-      <Crossing plan={plan} withEmbedded={withEmbedded} onChange={setWithEmbedded} />
+      <Crossing
+        plan={plan}
+        withEmbedded={withEmbedded}
+        onChange={setWithEmbedded}
+        isShared={isShared}
+      />
     </Form>
   );
 }

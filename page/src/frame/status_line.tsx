@@ -6,7 +6,7 @@ import { askForPhrase, isPhraseConfirmed } from "../api/phrase_request.ts";
 import type { AttentionDocument, Status } from "../api/schema.ts";
 import { isSharing } from "../api/spaces.ts";
 import { hasUnsyncedFiles } from "../api/standing_files.ts";
-import { stopsSync, useAttention, useSyncStatus } from "../api/sync_status.ts";
+import { isOnHomeScreen, stopsSync, useAttention, useSyncStatus } from "../api/sync_status.ts";
 import { addressTo, type VaultPlace } from "../shell/route.ts";
 import { spaceName } from "../shell/space_names.ts";
 import { hasUnsaved } from "../shell/unsaved.ts";
@@ -43,7 +43,7 @@ export function StatusLine() {
       {conflicts.length > 0 && (
         <Reminder
           text={texts.sidebar.conflicts}
-          to={conflicts.some(isInNote) ? ["home"] : ["settings", "devices"]}
+          to={conflicts.some(isOnHomeScreen) ? ["home"] : ["settings", "devices"]}
         />
       )}
       {canAdminister && has("erasure") && <Reminder text={texts.sidebar.erasures} to={["home"]} />}
@@ -58,13 +58,6 @@ export function StatusLine() {
       )}
     </nav>
   );
-}
-
-/** The home screen lists these conflicts. Text that did not reach a space is only in the attention list. */
-function isInNote({ messages }: AttentionDocument): boolean {
-  const code = messages?.cause?.code ?? "";
-  const isDuplicate = /\.(?:edited_while_moved|moved_twice)$/.test(code); // a phone has no card for it
-  return !code.endsWith("not_shared") && (abilities.canAdminister || !isDuplicate);
 }
 
 function Reminder({ text, to }: { text: string; to: VaultPlace }) {
