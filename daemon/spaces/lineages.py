@@ -92,7 +92,9 @@ class PersonLineages:
         """It changes with the records and marks, also if the lineages stay equal."""
         self._announced: object = None
         self._restored: tuple[Set[str], list[_Tagged]] = frozenset(), []
-        """The tags of moves without a record, and the personal notes that have one."""
+        """The lineage tags of moves whose records a restore has lost, and the personal
+        notes that these tags name.
+        """
 
     async def update(
         self, spaces: Mapping[str, RunningSpace], graph: MoveGraph

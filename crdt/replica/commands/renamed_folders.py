@@ -70,8 +70,9 @@ def delete_again(batch: WriteBatch, key: NodeKey) -> None:
 
 
 def _counted_edges(batch: WriteBatch, number: int) -> int:
-    """Count the outgoing edges that a node's tombstone must cover: all but those that
-    were derived from its links after the node was last moved to the trash.
+    """Count the outgoing edges of the node `number` that count as edits of it.
+
+    An edge that was derived from its links after its last deletion does not.
     """
     changes = changes_of(batch.connection, number)
     was_trashed = dropwhile(lambda e: not _was_in_trash(e), changes)

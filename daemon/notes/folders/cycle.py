@@ -447,7 +447,7 @@ class FolderCycle:
         vault = self._vault()
         verdicts = self._match(files, vault)
         has_left = verdicts.are_displaced and verdicts.crossed
-        if not has_left and self._take_late_saves(files, keys, vault):
+        if not has_left and self._take_late_saves(files, keys, verdicts, vault):
             return True
         known = self._known(files, keys, verdicts, vault)
         self.is_outside |= self._deps.is_outside()  # that may be why it is read-only
@@ -519,14 +519,16 @@ class FolderCycle:
         return match(self._baseline, synced, vault)
 
     def _take_late_saves(
-        self, files: Scanned, keys: set[NodeKey], vault: VaultScan
+        self, files: Scanned, keys: set[NodeKey], verdicts: Verdicts, vault: VaultScan
     ) -> bool:
         """Take the saves at former paths of notes. If there are any, queue the
         `files` and `keys` for the next round, and return True.
         """
         others = self._deps.others
         forward = others.forward_save if others and vault.has_others else None
-        saved = vault.without_moved_in(files)
+        # A note's file that has swapped its name with another one is no editor's save.
+        swapped = {*verdicts.renamed.values()} & self._baseline.paths.keys()
+        saved = vault.without_moved_in({e: files[e] for e in files if e not in swapped})
         if others is not None:
             personal = (e for e in vault.neighbours if e.space == PERSONAL)
             around = enclosing_vault(

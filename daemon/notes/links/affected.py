@@ -150,9 +150,11 @@ class AffectedTexts:
         *,
         may_lose: bool = False,
     ) -> None:
-        """Add the nodes that link to `target`, except those imported with `cause`.
+        """Queue the nodes that link to the node `target` for deriving their edges anew.
 
-        If only links with certain `names` are in doubt, notes become suspects.
+        Nodes that were imported together with the changed node `cause` are skipped. If
+        only some link `names` may resolve differently, a note goes to `suspects`, and
+        is derived only if such a link no longer matches its edge.
         """
         folder = self._file_of(self._names.node(cause))[0] if names else ""
         files = self._names.source(folder).files if folder else {}

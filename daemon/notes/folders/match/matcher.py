@@ -201,7 +201,7 @@ class _Matcher:
                     taken.add(path)
 
     def _cross_by_lines(self) -> None:
-        """An edited file has only its text to know it by, and perhaps its inode."""
+        """Pair missing notes with the files in other spaces that have similar lines."""
         for is_last_resort in (False, True)[: 1 + self._vault.has_just_started]:
             for folder in self._vault.other_folders() if self._left() else ():
                 notes = [each for each in self._left() if is_note(each.path)]

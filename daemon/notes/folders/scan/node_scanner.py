@@ -17,7 +17,7 @@ from daemon.notes.folders.scan.scanner import FolderScanner
 
 
 class NodeScanner:
-    """The graph's counterpart to a `FolderScanner`. All methods block."""
+    """Caches a folder's nodes, and queues the changed ones. All methods block."""
 
     def __init__(
         self,
@@ -99,7 +99,9 @@ class NodeScanner:
             self._expected = paths
 
     def _load(self, keys: Collection[NodeKey]) -> tuple[list[NodeKey], list[NodeKey]]:
-        """Reload nodes from the graph; return those now gone, and those renamed."""
+        """Reload the cached nodes with `keys`. Return the keys of the nodes that have
+        left the folder, and the keys of the nodes that have a new file name.
+        """
         gone, renamed = list[NodeKey](), list[NodeKey]()
         for group in in_groups([*keys]):
             found = self._graph.nodes(group, self._baseline.entries)
@@ -141,7 +143,7 @@ class NodeScanner:
         )
 
     def _update_states(self, entries: Iterable[BaselineEntry]) -> None:
-        """Give entries the states of their nodes, if these still have their content."""
+        """Update the node state of each baseline entry whose node matches its file."""
         for group in in_groups([*filter(self._is_doubtful, entries)]):
             for entry in self._graph.unchanged(group):
                 self._baseline.put(entry)

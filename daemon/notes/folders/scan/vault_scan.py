@@ -47,7 +47,7 @@ class _Recent[Value]:
         return {each for _, each in self}
 
     def __iter__(self) -> Iterator[tuple[int, Value]]:
-        """Yield each with its time, the latest last."""
+        """Yield (time added, value) for each recent value, the latest last."""
         return ((ms, each) for ms, values in self._recent() for each in values)
 
     def _recent(self) -> list[tuple[int, list[Value]]]:

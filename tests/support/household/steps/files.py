@@ -259,6 +259,7 @@ def empty_trash(house, one, _dice):
     if one.is_on and not one.is_full:
         house.has_erased = True
         for each in house.model.edits:
-            each.may_be_erased = each.is_deletion
+            is_in_reach = each.was_shared or each.person == one.person
+            each.may_be_erased |= each.is_deletion and is_in_reach
         for flags in ((), *(("--space", each) for each in one.spaces())):
             one.run("erase", "--trash", "--yes", *flags, check=False)
