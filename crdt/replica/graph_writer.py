@@ -37,7 +37,7 @@ from crdt.replica.staging.write_batch import PIECE_CHARACTERS, WriteBatch
 from crdt.store import journal
 from crdt.store.bodies import Bodies
 from crdt.store.change_feed import begin_timeline
-from crdt.store.database import Database
+from crdt.store.database import Connection, Database
 from crdt.store.devices import OWN_DEVICE
 from crdt.store.early_changes import EarlyEdges
 from crdt.store.entry_masks import Entry, EntryKey
@@ -86,8 +86,7 @@ class GraphWriter:
         """Load the index and replay the journal of an open database."""
         self._database = database
         self.connection = database.writer
-        self._identity = identity
-        self._randomness = randomness
+        self._identity, self._randomness = identity, randomness
         self._monotonic_ms = monotonic_ms
         self._schedule = BatchSchedule()
         self.bodies = Bodies(self.connection, identity.client_id)
@@ -117,6 +116,8 @@ class GraphWriter:
         self._unreported: UnreportedCommits | None = None
         self.observers: list[Callable[[Sequence[Event]], None]] = []
         """Each gets the events of a batch at once, in the thread that writes."""
+        self.deferred: list[Callable[[Connection], None]] = []
+        """Writes outside of the graph, with which the next transaction begins."""
         self._freezing: _Freezing | None = None
         self.defers_indexing = False
         """Whether edited bodies are queued for the full-text index."""
@@ -275,6 +276,8 @@ class GraphWriter:
         with store_errors(self._database.home):
             self.connection.execute("BEGIN IMMEDIATE")
             try:
+                for write in self.deferred:
+                    write(self.connection)
                 yield totals
                 write_totals(self.connection, totals, self.commits + 1)
                 self.connection.execute("COMMIT")
@@ -283,6 +286,7 @@ class GraphWriter:
                 if self.connection.in_transaction:
                     self.connection.execute("ROLLBACK")
                 raise
+        self.deferred.clear()
         self.totals = totals
         self._has_merged = True
         self.commits += 1

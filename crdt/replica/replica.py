@@ -265,6 +265,15 @@ class Replica:
             self._writer.report(events)
         return found
 
+    def defer_write(self, write: Callable[[Connection], None]) -> None:
+        """Let a write outside of the graph share the next commit; a crash loses it."""
+        self._writer.deferred.append(write)
+
+    def write_deferred(self) -> None:
+        """Commit the deferred writes, if there are any."""
+        if self._writer.deferred:
+            self.write_store(lambda _: None)
+
     def delete_secret(self, delete: Callable[[Connection], None]) -> None:
         """Delete a setting, and empty the write-ahead log unless a reader needs it."""
         self.write_store(delete)

@@ -206,13 +206,19 @@ def read_agreed(connection: apsw.Connection, folder: int) -> list[BaselineEntry]
     return [_decode(node, state) for node, state in rows]
 
 
+def read_entry(
+    connection: apsw.Connection, folder: int, node: NodeKey
+) -> BaselineEntry | None:
+    """Return the baseline entry of a node, if it has one."""
+    query = "SELECT state FROM agreed_note WHERE folder = ? AND node = ?"
+    state = connection.execute(query, (folder, node)).get
+    return None if state is None else _decode(node, state)
+
+
 def is_in_baseline(connection: apsw.Connection, node: NodeKey, file: object) -> bool:
     """Whether any folder's baseline has the attachment with this description."""
-    rows = connection.executemany(
-        "SELECT state FROM agreed_note WHERE folder = ? AND node = ?",
-        [(folder, node) for folder in read_notes_folders(connection)],
-    )
-    hashes = [_decode(node, state).digest.hex() for (state,) in rows]
+    entries = (read_entry(connection, e, node) for e in read_notes_folders(connection))
+    hashes = [each.digest.hex() for each in entries if each]
     return isinstance(file, dict) and file.get("hash") in hashes
 
 

@@ -345,6 +345,7 @@ class FolderCycle:
         # If only the ignore rules have changed, the ledger and the nodes are current.
         is_running = self._is_begun
         if self._graph.ledger is not None and not is_running:
+            stored = self._graph.writes.recover(stored)
             self._graph.ledger.follow(stored)
         for entry in filter(None, map(self._writes.after_kill, stored)):
             baseline.put(entry, is_stored=True)

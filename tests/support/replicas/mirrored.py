@@ -169,6 +169,7 @@ class Mirrored:
     def begin(self) -> None:
         """Start anew, as after a kill: only the disk and the store are as they were."""
         self.ticks = None
+        self.replica._writer.deferred.clear()  # noqa: SLF001  # a kill loses them
         settings = NotesFolder(
             str(self.folder),
             self.source,

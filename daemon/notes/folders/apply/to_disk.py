@@ -164,7 +164,7 @@ class DiskChanges:
                 texts = [
                     (e.now.key, e.content) for _, e in placing if e.content is not None
                 ]
-                self._graph.save([entry for entry, _ in placing], texts)
+                self._graph.writes.announce([entry for entry, _ in placing], texts)
                 for entry, file in placing:
                     self._place(entry, then)
                     if file.now != nodes.visible[entry.node]:
@@ -254,9 +254,9 @@ class DiskChanges:
             self._disk.discard(planned.temporary)
             self._failed(error, entry.node, then, entry.path)
             return
-        self._baseline.put(
-            replace(entry, file=mark, digest=planned.digest, state=planned.node)
-        )
+        entry = replace(entry, file=mark, digest=planned.digest, state=planned.node)
+        self._baseline.put(entry)
+        self._graph.writes.finish(entry)
         then.replan.add(entry.node)
 
     def _unplanned(self, entry: BaselineEntry) -> BaselineEntry | None:
@@ -265,11 +265,8 @@ class DiskChanges:
         The temporary file must be removed only afterwards, when recovery no longer
         needs it.
         """
-        if entry.digest:
-            self._graph.save([entry])
-            return entry
-        self._graph.save([], gone=[entry.node])
-        return None
+        self._graph.writes.cancel(entry)
+        return entry if entry.digest else None
 
     def _failed(
         self, error: FractalityError, key: NodeKey, then: Followup, *paths: str

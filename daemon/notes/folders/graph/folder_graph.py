@@ -86,6 +86,7 @@ from daemon.notes.folders.graph.folder_source import FolderSource
 from daemon.notes.folders.graph.listed_folders import ListedFolders
 from daemon.notes.folders.graph.namesakes import Namesakes
 from daemon.notes.folders.graph.note_names import NewNames
+from daemon.notes.folders.graph.planned_writes import PlannedWrites
 from daemon.notes.folders.graph.resuming import Resumption, is_behind
 from daemon.notes.folders.in_owner import InOwner, in_groups
 from daemon.notes.folders.ledger.frames import LedgerFrame
@@ -142,6 +143,7 @@ class FolderGraph:
             in_owner, self._source, self._editor, settings, wall_ms
         )
         self.folders: Final = ListedFolders(in_owner, self._source, wall_ms)
+        self.writes: Final = PlannedWrites(in_owner, self._source, ledger)
         self.namesakes: Final = Namesakes(in_owner, settings, wall_ms)
 
     def load(self) -> list[BaselineEntry]:

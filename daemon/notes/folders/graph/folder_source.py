@@ -107,9 +107,7 @@ class FolderSource:
                 if is_needed and isinstance(outcome, RefusedError):
                     raise outcome
             forget_agreed(store, self.folder, gone)
-            write_agreed(store, self.folder, notes, contents)
-            for each in notes:
-                self._keep_former(store, each)
+            self._agree(notes, contents, self._wall_ms(), store)
             for key, departure in departures.items():
                 write_departure(store, key, departure, is_pending=True)
 
@@ -138,9 +136,31 @@ class FolderSource:
         if unused:
             replica.apply(unused, self._wall_ms())
 
-    def _keep_former(self, store: Connection, entry: BaselineEntry) -> None:
+    def defer(
+        self,
+        replica: Replica,
+        note: BaselineEntry,
+        contents: Sequence[tuple[NodeKey, bytes]] = (),
+    ) -> None:
+        """Write a baseline entry with the next commit, and not to the ledger."""
+        replica.defer_write(partial(self._agree, [note], contents, self._wall_ms()))
+
+    def _agree(
+        self,
+        notes: Sequence[BaselineEntry],
+        contents: Sequence[tuple[NodeKey, bytes]],
+        now_ms: int,
+        store: Connection,
+    ) -> None:
+        write_agreed(store, self.folder, notes, contents)
+        for each in notes:
+            self._keep_former(store, each, now_ms)
+
+    def _keep_former(
+        self, store: Connection, entry: BaselineEntry, now_ms: int
+    ) -> None:
         """Store the versions of a file that a later merge may need as its base."""
-        planned, now_ms = entry.planned, self._wall_ms()
+        planned = entry.planned
         if (is_canvas(entry.path) and entry.file.size <= MAX_CANVAS_BYTES) or (
             is_settings(entry.path) and entry.file.size <= MAX_SETTINGS_BYTES
         ):

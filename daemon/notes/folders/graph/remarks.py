@@ -61,7 +61,9 @@ class Remarks:
     ) -> dict[NodeKey, bytes]:
         """Return the bytes of the notes whose front matter gave no metadata."""
         return {
-            each.node: self._source.content(replica, each) or b""
+            # The store may lack the content of a file that has just been written.
+            each.node: self._source.content(replica, each)
+            or self._source.shown.content(replica, each.node)
             for each in agreed
             if (node := visible_node(replica, each.node)) is None
             or not shown_metadata(node.metadata)

@@ -2,7 +2,8 @@
 
 Rules of this file:
 
-1. A frame is written after the store's commit. So the ledger may lag, but never leads.
+1. A frame is written after the store's commit. So the ledger may lag. It leads only
+   by the planned write of a note (`planned_writes`).
 2. A ledger that cannot be written is deleted, since it would lag further and further.
 """
 
@@ -17,7 +18,7 @@ from crdt.read_model.origins import changed_here
 from crdt.replica.replica import Replica
 from crdt.store.erasures import read_erased
 from crdt.store.sources.notes_folders import BaselineEntry
-from crdt.vectors import VersionVector, merged
+from crdt.vectors import VersionVector, covers, merged
 from daemon.notes.folders.in_owner import InOwner, in_groups
 from daemon.notes.folders.ledger.frames import (
     LedgerFrame,
@@ -86,6 +87,22 @@ class FolderLedger:
         """Queue the baseline entries of a commit; None deletes one."""
         if entries and self._file is not None:
             self._unwritten.append(self._frame(entries, replica))
+
+    def flush(self) -> bool:
+        """Make the appended frames durable; return False if there is no ledger."""
+        if self._file is not None:
+            self._guarded(self._file, self._file.flush)
+        return self._file is not None
+
+    def planned(self) -> dict[NodeKey, BaselineEntry]:
+        """Return the last entries that plan a write, if this store has written them."""
+        frames = self.read()
+        own, vector = self._in_owner(lambda e: (e.identity.device, own_vector(e)))
+        is_own = (
+            frames and frames[-1].device == own and covers(vector, frames[-1].vector)
+        )
+        last = last_entries(frames if is_own else ()).items()
+        return {key: e for key, e in last if e and e.planned and e.planned.digest}
 
     def note_ignored(self, *, has_ignored: bool) -> None:
         """Append a frame if the folder has got its first ignored file, or has none."""

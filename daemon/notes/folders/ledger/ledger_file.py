@@ -13,6 +13,7 @@ from crdt.errors import ForgedError
 from crdt.keys.crypto import derive, open_repeatable, seal_repeatably
 from crdt.store.sources.notes_folders import NotesFolder
 from daemon.notes.folders.ledger.frames import LedgerFrame
+from fractality_client import platform
 
 LEDGER_FOLDER: Final = ".fractality.nosync"
 """iCloud skips a name with this ending."""
@@ -44,7 +45,7 @@ def ledger_path(
 class LedgerFile:
     """A file of sealed frames. Writing raises `OSError`.
 
-    Nothing is flushed: the store has the baseline too, and repairs the ledger.
+    Only `flush` waits for the disk: the store repairs the ledger.
     """
 
     def __init__(self, path: Path, person_secret: bytes) -> None:
@@ -69,6 +70,10 @@ class LedgerFile:
         with self._path.open("r+b") as file:  # frames alone would be no whole ledger
             file.seek(0, os.SEEK_END)
             file.write(self._sealed(frames))
+
+    def flush(self) -> None:
+        with self._path.open("r+b") as file:
+            platform.flush(file.fileno())
 
     def replace(self, frames: Iterable[LedgerFrame]) -> None:
         folder, temporary = self._path.parent, self._path.with_suffix(".tmp")

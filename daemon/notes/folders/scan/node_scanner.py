@@ -71,6 +71,8 @@ class NodeScanner:
         self.touched |= self._graph.linking(gone)
         self.touched |= name_anew(renamed)
         files = self._files.take()
+        if files or touched:
+            self._graph.writes.store()  # the next stages read merge bases
         self._update_deleted(path for path, file in files.items() if file is None)
         due = [key for key, path in self.waiting.items() if path not in self._files]
         keys = set[NodeKey]()

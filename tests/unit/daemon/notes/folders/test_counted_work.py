@@ -102,8 +102,11 @@ def test_the_work_for_one_note_is_bounded(two):
 
 
 def test_a_save_is_one_commit_with_its_pulse(two):
-    """The receiver needs a second one, which announces that it replaces the file."""
+    """That holds on each device, also for the next save of the same note."""
     (laptop, phone), statements, events = two, [], []
+    for one in two:
+        one.ledger_mark = "abcd"
+        one.begin()
     laptop.write("tea.md", "Green.\n")
     exchange(*two)
     laptop.replica.observe(events.extend)
@@ -113,14 +116,17 @@ def test_a_save_is_one_commit_with_its_pulse(two):
             statements.append((one, text)) or True
         )
 
-    laptop.write("tea.md", "Green.\nBlack.\n")
-    os.utime(laptop.folder / "tea.md", ns=(laptop.device.now_ms * 1_000_000,) * 2)
-    laptop.settle()
-    commits = [statements.count((laptop, "COMMIT"))]
-    give(laptop.device, phone.device)
-    phone.settle()
+    for text in ("Green.\nBlack.\n", "Green.\nBlack.\nWhite.\n"):
+        statements.clear()
+        laptop.write("tea.md", text)
+        os.utime(laptop.folder / "tea.md", ns=(laptop.device.now_ms * 1_000_000,) * 2)
+        laptop.settle()
+        commits = [statements.count((laptop, "COMMIT"))]
+        give(laptop.device, phone.device)
+        phone.settle()
 
-    assert [*commits, statements.count((phone, "COMMIT"))] == [1, 2]
+        assert [*commits, statements.count((phone, "COMMIT"))] == [1, 1]
+        assert phone.read() == {"tea.md": text}
     assert "pulse" in {each.type for each in events}
 
 
