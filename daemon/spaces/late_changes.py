@@ -16,7 +16,6 @@ import asyncio
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
-from posixpath import basename
 
 import msgspec
 from msgspec.structs import replace
@@ -60,7 +59,6 @@ from daemon.notes.folders.graph.departures import (
 )
 from daemon.notes.folders.graph.twins import keep_taken_out
 from daemon.notes.folders.in_owner import in_groups
-from daemon.notes.folders.note_paths import marked_path
 from daemon.notes.imports.renames import is_other_note
 from daemon.spaces.lineages import PersonLineages
 from daemon.spaces.move_records import MoveRecords, space_names
@@ -348,8 +346,7 @@ def _new_path(note: _Moved) -> NewPath | None:
     was shared meanwhile, and so is meant to stay private.
     """
     before, after = note.departure.item, note.now.item
-    is_marked = basename(after) == basename(marked_path(before, note.key))
-    if is_marked or is_displaced(note.now.node.metadata):
+    if is_displaced(note.now.node.metadata):
         after = before  # another note has got its path
     if not (folder := note.departure.shared_folder):
         return NewPath(before, after)

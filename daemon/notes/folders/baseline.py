@@ -15,7 +15,6 @@ from daemon.notes.folders.note_paths import (
     folded,
     item_at,
     kind_at,
-    marked_path,
 )
 
 
@@ -92,8 +91,6 @@ class Baseline:
         self.by_folded_path.add(folded(entry.path), key)
         self.by_item.add(entry.item, key)
         self.counts[kind_at(entry.path)] += 1
-        if "~" in entry.path and marked_path("", key) in entry.path:
-            self._misplaced.add(key)  # its item may have lost that suffix since
         if entry.item not in (entry.path, item_at(entry.path)):
             self._misplaced.add(key)
             self.movable |= self.keys_at([entry.item])

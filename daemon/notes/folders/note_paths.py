@@ -4,16 +4,15 @@ Names from other devices are untrusted: none may lead out of the folder, or to a
 file other than those of `editor_paths`.
 """
 
-import hashlib
 import re
 import unicodedata
-from collections.abc import Container, Iterable, Iterator
+from collections.abc import Callable, Container, Iterable, Iterator
 from enum import Enum, auto
+from itertools import filterfalse
 from pathlib import PurePosixPath
 from posixpath import splitext
 from typing import Final
 
-from crdt.ids import NodeKey
 from daemon.formats.markdown.notes import SUFFIX, is_note
 from daemon.formats.numbered_names import numbered_names
 from daemon.notes.folders.editor_paths import ALL_EDITOR_FILES, EDITOR_FOLDER
@@ -32,6 +31,8 @@ _MISREAD: Final = re.compile(
 )
 """Names that Windows truncates, or reads as a device or a folder's short name."""
 _ENDING: Final = re.compile(r"\.\w{1,20}")
+_SUBSTITUTE: Final = r"( \d+|~[0-9a-f]{6})*"
+"""What follows the name in a substitute path. Existing files may have the second."""
 _PORTABLE_CHARACTERS: Final = 40
 _MAX_PART_BYTES: Final = 255
 _MAX_PATH_BYTES: Final = 3_000
@@ -128,18 +129,28 @@ def portable_path(path: str) -> str:
     parts = [
         part[:_PORTABLE_CHARACTERS] for part in _FORBIDDEN.sub("_", stem).split("/")
     ]
-    parts[-1] += f"~{hashlib.sha256(path.encode()).hexdigest()[:6]}{ending}"
+    parts[-1] = (parts[-1] or "_") + ending
     return "/".join(_MISREAD.sub(r"_\g<0>_", part) for part in parts)
 
 
-def next_path(path: str, to: str) -> str:
+def is_substitute(path: str, item: str) -> bool:
+    """Whether a file may have got `path` because its item was taken or not allowed."""
+    names = map(_split_ending, (item, portable_path(item)))
+    return item_at(path) != item and any(
+        re.fullmatch(re.escape(stem) + _SUBSTITUTE + re.escape(ending), item_at(path))
+        for stem, ending in names
+    )
+
+
+def next_path(path: str, to: str, exists: Callable[[str], bool]) -> str:
     """Return the next step in moving a file from `path` to `to`.
 
     If it is in its own way, as from `tea` to `tea/tea` or back, that is an intermediate
     path.
     """
     outer, inner = sorted((path, to), key=len)
-    return portable_path(outer) if is_any_below([inner], {outer}) else to
+    is_in_way = is_any_below([inner], {outer})
+    return next(filterfalse(exists, numbered_paths(outer))) if is_in_way else to
 
 
 def is_any_below(paths: Iterable[str], others: Container[str]) -> bool:
@@ -155,15 +166,6 @@ def local_path(item: str) -> str:
 def numbered_paths(path: str) -> Iterator[str]:
     """Yield a path, then the same with `1`, `2` and so on after its name."""
     return numbered_names(*_split_ending(path))
-
-
-def marked_path(path: str, key: NodeKey) -> str:
-    """Return a path with a suffix derived from the node's key, the same on
-    all devices.
-    """
-    mark = hashlib.sha256(key.encode()).hexdigest()[:6]
-    stem, ending = _split_ending(path)
-    return f"{stem}~{mark}{ending}"
 
 
 def _split_ending(path: str) -> tuple[str, str]:

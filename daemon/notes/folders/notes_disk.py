@@ -28,11 +28,11 @@ import time
 import unicodedata
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager, suppress
+from itertools import filterfalse
 from pathlib import Path
 from typing import BinaryIO, Final
 
 from crdt.graph.file_modes import READABLE
-from crdt.ids import NodeKey
 from crdt.store.sources.notes_folders import (
     YOUNG,
     FileMark,
@@ -76,7 +76,7 @@ from daemon.notes.folders.note_paths import (
     folded,
     item_at,
     kind_at,
-    marked_path,
+    numbered_paths,
     second_version,
 )
 from daemon.notes.moving.folder_tree import folders_of
@@ -572,7 +572,7 @@ class NotesDisk:
                 (os.rename if is_same else _rename_to_new)(before, after)
                 if is_same and self.is_listed(path) and not self.is_listed(to):
                     # Some systems ignore a rename that changes only the case.
-                    between = self._at(marked_path(to, NodeKey(to)))
+                    between = self._at(next(filterfalse(self.has, numbered_paths(to))))
                     _rename_to_new(before, between)
                     _rename_to_new(between, after)
             self.folders.prune(posixpath.dirname(path))

@@ -18,7 +18,7 @@ from daemon.formats.ignore_rules import IgnoreFileError
 from daemon.notes.folders.cycle import FolderCycle
 from daemon.notes.folders.disk.classifier import PathClassifier, PathObstacle
 from daemon.notes.folders.disk.errors import LINKED_EDITOR, MISSING_DISK, NOT_FOLLOWED
-from daemon.notes.folders.note_paths import folded, is_synced, item_at, portable_path
+from daemon.notes.folders.note_paths import folded, is_synced, item_at
 from daemon.notes.folders.notes_disk import NotesDisk
 from daemon.notes.folders.skip_rules import SkipRule, rule_by_name
 from daemon.notes.foreign_files import ODD_NAME, shown_name
@@ -166,8 +166,7 @@ def _as_listed(root: Path, path: str) -> str:
 
 def _reported(left_out: Mapping[str, str], path: str) -> PathObstacle | None:
     folders = (f"{each}/" for each in (path, *folders_of(path)))
-    substitute = portable_path(shown_name(path))
-    for each in (path, shown_name(path), item_at(path), substitute, *folders):
+    for each in (path, shown_name(path), item_at(path), *folders):
         if each in left_out:
             return PathObstacle(each, left_out[each])
     # A request has the name of such a folder only as it is reported.

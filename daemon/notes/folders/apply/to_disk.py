@@ -106,7 +106,7 @@ class DiskChanges:
         self._graph.save([entries[each.node] for each in actions])
         for each in actions:
             entry = entries[each.node]
-            to = next_path(entry.path, self._disk.spelt(each.path))
+            to = next_path(entry.path, self._disk.spelt(each.path), self._disk.has)
             if self._waits(each.node, to, then):
                 continue
             try:
@@ -115,9 +115,9 @@ class DiskChanges:
                 expected = entry.file if is_same else self._expected(entry)
                 self._disk.move(entry.path, to, expected)
             except NoteChangedError as error:
-                self._failed(error, each.node, then, entry.path, to)
+                self._failed(error, entry, then, entry.path, to)
             except NameRefusedError as error:
-                self._failed(error, each.node, then, to)
+                self._failed(error, entry, then, to)
             else:
                 mark = self._disk.mark(to)
                 if is_same and mark is not None and entry.file.is_renamed(mark):
@@ -135,7 +135,7 @@ class DiskChanges:
                 self._disk.check_closed(entry.path)
                 asides[self._disk.aside(entry.path)] = entry
             except BlockedFileError as error:
-                self._failed(error, each.node, then, entry.path)
+                self._failed(error, entry, then, entry.path)
         self._graph.save(
             [replace(e, planned=PlannedWrite(at, b"", b"")) for at, e in asides.items()]
         )
@@ -144,7 +144,7 @@ class DiskChanges:
                 self._disk.remove(entry.path, self._expected(entry), aside)
             except NoteChangedError as error:
                 self._baseline.put(entry)
-                self._failed(error, entry.node, then, entry.path)
+                self._failed(error, entry, then, entry.path)
             else:
                 self._baseline.forget(entry.node)
                 then.nodes.add(entry.node)
@@ -197,7 +197,7 @@ class DiskChanges:
                 continue
             temporary = entry.planned.temporary
             if temporary in failed:
-                self._failed(failed[temporary], entry.node, then, entry.path)
+                self._failed(failed[temporary], entry, then, entry.path)
             else:
                 self._disk.date(temporary, entry.path, file.time_ms)
                 yield entry, file
@@ -224,7 +224,7 @@ class DiskChanges:
             then.pending[key] = path
             return None
         except (NameRefusedError, BlockedFileError) as error:
-            self._failed(error, key, then, path)
+            self._failed(error, entry, then, path)
             return None
         if not entry.digest:
             entry = replace(entry, modes=self.permissions.written(temporary, now.mode))
@@ -252,7 +252,7 @@ class DiskChanges:
         except (NoteChangedError, NameRefusedError) as error:
             self._unplanned(entry)
             self._disk.discard(planned.temporary)
-            self._failed(error, entry.node, then, entry.path)
+            self._failed(error, entry, then, entry.path)
             return
         entry = replace(entry, file=mark, digest=planned.digest, state=planned.node)
         self._baseline.put(entry)
@@ -269,9 +269,10 @@ class DiskChanges:
         return entry if entry.digest else None
 
     def _failed(
-        self, error: FractalityError, key: NodeKey, then: Followup, *paths: str
+        self, error: FractalityError, entry: BaselineEntry, then: Followup, *paths: str
     ) -> None:
         """Handle a failed change: block the file, rescan it, or try another path."""
+        key = entry.node
         if isinstance(error, BlockedFileError):
             self.blocked[key] = paths[0], message_of(error)
             return
@@ -279,7 +280,7 @@ class DiskChanges:
             then.changing += paths
             then.must_walk = True
         elif item_at(paths[0]) in self.refused:
-            self.blocked[key] = paths[0], NAME_REFUSED
+            self.blocked[key] = entry.item, NAME_REFUSED
             return
         else:
             self.refused[item_at(paths[0])] = key

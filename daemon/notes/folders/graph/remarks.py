@@ -20,7 +20,7 @@ from daemon.formats.tar import ArchivedFile
 from daemon.notes.folders.baseline import Baseline
 from daemon.notes.folders.graph.folder_source import FolderSource
 from daemon.notes.folders.in_owner import InOwner, in_groups
-from daemon.notes.folders.note_paths import portable_path
+from daemon.notes.folders.note_paths import is_substitute
 from daemon.notes.folders.plan.states import NodeNow
 from fractality_client.messages import Message, join_messages
 
@@ -75,7 +75,7 @@ def _has_properties(entry: BaselineEntry, node: NodeNow | None) -> bool:
 
 
 def _other_name(note: BaselineEntry) -> str:
-    if note.path == note.item or note.path != portable_path(note.item):
+    if note.path == note.item or not is_substitute(note.path, note.item):
         return ""
     return Message(
         "notes_folder.other_name",

@@ -15,6 +15,7 @@ Rules of this file:
 """
 
 from collections.abc import Collection, Iterable, Iterator, Mapping
+from itertools import filterfalse
 
 from msgspec.structs import replace
 
@@ -27,11 +28,11 @@ from daemon.notes.folders.note_paths import (
     is_device_file,
     is_safe_item,
     is_safe_path,
+    is_substitute,
     is_synced,
     item_at,
     kind_at,
     local_path,
-    marked_path,
     may_be_attachment,
     numbered_paths,
     portable_path,
@@ -149,24 +150,28 @@ class _Planner:
         """Yield the actions for files and nodes that are not in the baseline."""
         fresh = (key for key in touched if key not in self._baseline.entries)
         nodes = {e.key: e for e in map(self._nodes.visible.get, fresh) if e}
-        keys = {
-            local_path(each.item) if each.file else each.item: key
-            for key, each in reversed(nodes.items())
+        keys = {each.item: key for key, each in reversed(nodes.items())}
+        copies = {
+            (local_path(each.item), each.file.hash): key
+            for key, each in nodes.items()
+            if each.file and local_path(each.item) != each.item
         }
         for path in paths:
-            if (key := keys.pop(item_at(path), None)) is not None:
+            file, item = self._files[path], item_at(path)
+            copy = copies.get((item, file.digest.hex())) if file else None
+            if (key := keys.pop(item, copy)) is not None:
                 del nodes[key]
             is_held = key is None and path in self._known.erased
             yield LeaveOut(path, ERASED) if is_held else self._taking(path, key)
         for node in nodes.values():
-            if (wanted := self._path_of(node)) is not None:
-                path = self._take_path(wanted, node)
+            if has_place := self._should_move(node):
+                path = self._take_path(node)
                 if not self._known.is_ignored(path):
                     yield WriteFile(node.key, path)
                     continue
             # Its own path is too long or not allowed, and the substitute path would be
             # ignored.
-            is_refused = wanted is not None or not is_safe_path(node.item)
+            is_refused = has_place or not is_safe_path(node.item)
             is_expected = is_synced(node.item) and not self._known.is_ignored(node.item)
             if is_refused and is_expected:
                 yield LeaveOut(node.item, NAME_REFUSED, node.key)
@@ -240,32 +245,22 @@ class _Planner:
 
     def _better_path(self, node: NodeNow, present: str) -> str | None:
         """Return the path to which a node's file should move, or None if it stays."""
-        wanted = self._path_of(node, present)
-        if wanted is None:
+        if not self._should_move(node, present):
             return None
         self._taken[self._fold(present)] = False
-        path = self._take_path(wanted, node)
+        path = self._take_path(node, present)
         if item_at(path) == item_at(present) or self._known.is_ignored(path):
             self._taken[self._fold(present)] = True
             return None
         return path
 
-    def _path_of(self, node: NodeNow, present: str = "") -> str | None:
-        """Return the path that a node should get; None if it has it or can have none.
-
-        If several nodes have the same item, the one with the smallest key gets that
-        path, and the others get a suffix.
-        """
-        name, named = self._fold(node.item), self._nodes.named(node.item)
-        is_first = node.key == min(e.key for e in named if self._fold(e.item) == name)
-        path = node.item if is_first else marked_path(node.item, node.key)
-        if item_at(path) in self._known.refused:
-            path = portable_path(path)
-        if item_at(path) == item_at(present):
-            return None
-        if not is_safe_item(node.item) and not self._follows(node, present):
-            return None
-        return None if self._known.is_ignored(node.item) else path
+    def _should_move(self, node: NodeNow, present: str = "") -> bool:
+        """Whether a node's file is not at its item, and may be there."""
+        return (
+            node.item != item_at(present)
+            and (is_safe_item(node.item) or self._follows(node, present))
+            and not self._known.is_ignored(node.item)
+        )
 
     def _follows(self, node: NodeNow, present: str) -> bool:
         """Whether a synced helper file at `present`, such as `Thumbs.db`, may move to
@@ -283,13 +278,28 @@ class _Planner:
         """
         return is_device_file(node.item) and not self._follows(node, present)
 
-    def _take_path(self, wanted: str, node: NodeNow) -> str:
-        """Reserve and return a free path; the wanted one may be free next round."""
-        path = wanted
-        while self._is_taken(path):
-            path = marked_path(path, node.key)
+    def _take_path(self, node: NodeNow, present: str = "") -> str:
+        """Reserve and return a node's item, or a substitute until that is free."""
+        path = node.item
+        if self._is_taken(path) or path in self._known.refused:
+            path = present if self._may_stay(node, present) else self._substitute(path)
         self._taken[self._fold(path)] = True
         return path
+
+    def _may_stay(self, node: NodeNow, present: str) -> bool:
+        """Whether a node's file has a substitute path that no other node needs."""
+        is_known = node.key in self._baseline.by_item[node.item]
+        is_needed = self._nodes.named(present)
+        return is_known and is_substitute(present, node.item) and not is_needed
+
+    def _substitute(self, item: str) -> str:
+        def first_free(path: str) -> str:
+            unused = filter(self._is_unused, numbered_paths(path))
+            return next(filterfalse(self._known.has, unused))
+
+        path = first_free(item)
+        is_refused = item in self._known.refused or path in self._known.refused
+        return first_free(portable_path(item)) if is_refused else path
 
     def _is_taken(self, path: str) -> bool:
         keys, name = self._baseline.by_folded_path[folded(path)], self._fold(path)

@@ -140,5 +140,5 @@ class Known(msgspec.Struct, frozen=True):
     """Maps a visible successor to the deleted node that it replaced."""
     erased: Container[str] = ()
     """New files that may be old copies of erased nodes."""
-    has: Callable[[str], bool] = bool
+    has: Callable[[str], bool] = lambda _: False
     """Whether anything exists at a path, even a file that does not sync."""

@@ -1,6 +1,7 @@
 """Names that Windows misreads, and files that a program holds there."""
 
 import os
+import re
 import sys
 from collections.abc import Iterator
 
@@ -44,9 +45,27 @@ def test_a_portable_path_is_one_that_windows_allows(name: str, ending: str) -> N
     assert platform.allows_path(portable_path(name + ending))
 
 
-def test_names_that_a_release_gave_stay() -> None:
-    """Else files on sticks would be renamed by an update."""
-    assert portable_path("a:b/Why?.md") == "a_b/Why_~627fe4.md"
+@pytest.mark.parametrize("ending", [".md", ".png"])
+def test_names_that_a_disk_makes_equal_are_numbered(
+    two: list[Mirrored], monkeypatch: pytest.MonkeyPatch, ending: str
+) -> None:
+    """A note that really has one of these names gets it, whenever it comes."""
+    laptop, desk = two
+    monkeypatch.setattr(platform, "allows_path", lambda e: {*e}.isdisjoint("?*"))
+    for name in ("Why?", "Why*", "Why_"):
+        laptop.write(f"{ord(name[-1])}{ending}", f"{name}\n")
+        laptop.settle()
+        key = f"{ord(name[-1])}{ending}".removesuffix(".md")
+        origin = replace(
+            origin_of(visible_node(laptop.replica, key)), item=name + ending
+        )
+        laptop.do(SetOrigin(key=key, origin=origin), PatchNode(key, label=name))
+        exchange(*two)
+    files = desk.read()
+    assert files.pop(f"Why_{ending}") == "Why_\n"
+    assert sorted(files.values()) == ["Why*\n", "Why?\n"]
+    assert all(re.fullmatch(rf"Why_ \d\{ending}", path) for path in files)
+    assert desk.cycle.remarks.keys() == (files.keys() if ending == ".md" else set())
 
 
 @pytest.mark.parametrize("ending", [".md", ".png"])

@@ -140,8 +140,7 @@ def test_a_picture_appears_only_whole(
     assert sorted(laptop.read().values()) == ["cup", "green", "pot"]
     assert sorted(phone.read().values()) == ["green"]
     assert list(tmp_path.iterdir()) == []
-    left_out = sorted(path.partition("~")[0] for path in phone.cycle.left_out)
-    assert left_out == ["own", "own/cup", "pot"]
+    assert sorted(phone.cycle.left_out) == ["own", "own/cup.png", "pot 1.png"]
 
 
 def test_a_picture_stays_if_its_thought_is_no_file_any_more(
@@ -225,13 +224,13 @@ def test_a_picture_that_no_other_device_had_is_not_deleted_there(
 def test_a_picture_appears_when_its_name_is_free(
     two: tuple[Mirrored, Mirrored],
 ) -> None:
-    """It has a suffix as long as something is in its way, like a note."""
+    """It has a number as long as something is in its way, like a note."""
     laptop, phone = two
     for name in ("cup.png", "tea.png"):
         (phone.folder / name).mkdir()
         laptop.write(name, name)
     exchange(*two)
-    assert phone.read() == {"cup~b6dfe9.png": "cup.png", "tea~84913e.png": "tea.png"}
+    assert phone.read() == {"cup 1.png": "cup.png", "tea 1.png": "tea.png"}
 
     (phone.folder / "cup.png").rmdir()
     laptop.do(DeleteNode("tea.png"))

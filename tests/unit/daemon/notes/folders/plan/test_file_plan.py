@@ -94,10 +94,10 @@ def shown_action(action):
         ("a:x", "", "ab:x", "WriteFile a a"),
         ("a:x", "a:x b:x", "a:x", "TakeFile b"),
         ("a:x", "b:z", "a:x", "RemoveNode a, TakeFile b"),
-        ("a:x", "a:x b:z", "ab:x", "MoveFile a b~ca9781, TakeFile b"),
+        ("a:x", "a:x b:z", "ab:x", "MoveFile a b 1, TakeFile b"),
         ("a:x b:x", "c:x d:x", "a:x b:x", "FileMoved a d, FileMoved b c"),
         ("a:x b:z", "b:x c:z", "a:x b:z", "FileMoved a b, FileMoved b c"),
-        ("a:x b:z", "a:x b:z", "ab:x ba:z", "MoveFile a b~ca9781, MoveFile b a"),
+        ("a:x b:z", "a:x b:z", "ab:x ba:z", "MoveFile a b 1, MoveFile b a"),
         ("a:x", "a:x", "ba:x", "NodeRenamed a b"),
         ("a:x", "a:x", "a:x ba:z", "GiveItem b"),
     ],
@@ -123,9 +123,19 @@ def test_all_kinds_have_one_plan(ending, baseline, disk, graph, wanted):
         (("a:x", "a:x", "ab:xy"), {"ignored": "b"}, "UpdateEntry, WriteFile a a"),
         (("a:x", "", "a:x"), {"is_read_only": True}, "WriteFile a a"),
         (("a:xy", "a:xy", "a:xz"), {"is_read_only": True}, "WriteFile a a"),
-        (("A:x", "A:x", "A:x a:z"), {"is_folding": True}, "WriteFile a a~ca9781"),
+        (("A:x", "A:x", "A:x a:z"), {"is_folding": True}, "WriteFile a a 1"),
     ],
 )
 def test_versions_and_settings_change_the_plan(states, more, wanted):
     """A file gives way only to a version whose author knew it."""
     assert planned(".png", *states, **more) == wanted
+
+
+@pytest.mark.parametrize("path", ["a_b/Why_~627fe4.md", "a_b/Why_ 2.md", "a_b/Why_.md"])
+def test_a_file_keeps_its_substitute_path(path):
+    """Else an update would rename the files on a stick."""
+    item, known = "a:b/Why?.md", Known(Baseline(), FolderNodes(), lambda _: False)
+    known.baseline.put(BaselineEntry("a", item, path, mark("x"), digest("x"), b"x"))
+    known.nodes.put("a", NodeNow("a", item, b"x"))
+    assert [e.path for e in plan(known, {}, ["a"])] == [item]
+    assert plan(msgspec.structs.replace(known, refused={item}), {}, ["a"]) == []
