@@ -127,7 +127,7 @@ class Duplicates:
             origin = origin_of(node)
             is_in_vault = origin and (note.space, origin.source) not in unshared
             for each in lineage.notes if is_in_vault or graph.moves_of(note) else ():
-                # Only the note itself gets the key again that it has left.
+                # A node that the note has left may have been restored since.
                 left = await node_of(each) if graph.moves_of(each) else None
                 if (each.space, each.key) != (note.space, note.key):
                     now = NoteRef.of(each.space, left) if left else each

@@ -6,10 +6,10 @@ from functools import partial
 from pathlib import Path
 
 from crdt.graph.moves import PERSONAL, NoteRef
-from crdt.graph.origin import item_in, origin_of
+from crdt.graph.origin import item_in, origin_of, was_erased_unaware
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
-from crdt.read_model.graph_view import visible_node
+from crdt.read_model.graph_view import any_node, visible_node
 from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import read_agreed, read_notes_folders
 from daemon.notes.folders.apply.late_saves import KeptSave, SaveOutcome
@@ -34,8 +34,9 @@ async def forward_save(
     graph, source = changes.records.graph, NoteRef.of(space, node)
     if not graph.moves_of(source):
         return KeptSave.EDIT  # whoever moved it forwards the edit
-    if (end := await changes.successor(graph.successors(source))) is None:
-        return KeptSave.NEW
+    if (end := await changes.successor(ends := graph.successors(source))) is None:
+        are_erased = [await _is_erased(changes, each) for each in ends]
+        return KeptSave.ERASED if any(are_erased) else KeptSave.NEW
     target = changes.spaces[end.space]
     files = await target.owner.run(partial(_files_of, end.key))
     if not await asyncio.to_thread(all, map(Path.exists, files)):
@@ -44,6 +45,12 @@ async def forward_save(
         return KeptSave.EDIT
     path = await target.owner.run(partial(_merge, target, end.key, versions, saved))
     return path or KeptSave.EDIT
+
+
+async def _is_erased(changes: LateChanges, note: NoteRef) -> bool:
+    space = changes.spaces.get(note.space)
+    node = await space.owner.run(partial(any_node, key=note.key)) if space else None
+    return node is not None and was_erased_unaware(node)
 
 
 def _files_of(key: NodeKey, replica: Replica) -> list[Path]:

@@ -23,7 +23,6 @@ from typing import Final
 import msgspec
 from msgspec.structs import replace
 
-from crdt.graph.moves import PERSONAL
 from crdt.graph.records import SHARED_STATE_KEY
 from crdt.ids import NodeKey
 from crdt.store.sources.notes_folders import IGNORED, FileMark
@@ -35,14 +34,12 @@ from daemon.notes.folders.baseline import Baseline
 from daemon.notes.folders.disk import ignore_file
 from daemon.notes.folders.disk.errors import (
     ERASED,
-    HELD,
     NO_FILE,
     NOT_FOLLOWED,
     PASSING_MS,
     NoteChangedError,
 )
 from daemon.notes.folders.graph.folder_graph import FolderGraph
-from daemon.notes.folders.graph.former_spaces import enclosing_vault
 from daemon.notes.folders.kinds.attachments import AttachmentHandler
 from daemon.notes.folders.kinds.editor_files import EditorFileHandler
 from daemon.notes.folders.kinds.file_bytes import FileBytes
@@ -352,7 +349,7 @@ class FolderCycle:
             if entry.file != IGNORED and self._disk.is_ignored(entry.path):
                 baseline.put(replace(entry, file=IGNORED))
         self.save()  # the ignore rules may change while the daemon is stopped
-        self.saves.recall()
+        self.saves.former.recall()
         changed = self._walk()
         self._disk.remove_leftovers()
         self._files.is_folding = self._disk.is_folding()
@@ -447,8 +444,7 @@ class FolderCycle:
 
         vault = self._vault()
         verdicts = self._match(files, vault)
-        has_left = verdicts.are_displaced and verdicts.crossed
-        if not has_left and self._take_late_saves(files, keys, verdicts, vault):
+        if self._take_late_saves(files, keys, verdicts):
             return True
         known = self._known(files, keys, verdicts, vault)
         self.is_outside |= self._deps.is_outside()  # that may be why it is read-only
@@ -485,8 +481,8 @@ class FolderCycle:
         return decision is GuardDecision.ALLOW or bool(actions)
 
     def _vault(self) -> VaultScan:
-        neighbours = self._deps.others.neighbours() if self._deps.others else ()
-        return VaultScan(self._disk, self._graph, self.activity, neighbours)
+        past = self.activity, self.saves.former
+        return VaultScan(self._disk, self._graph, *past, self._deps.others)
 
     def _awaits_other_spaces(self) -> bool:
         """Whether a missing file may be in the folder of a space that is not open."""
@@ -506,7 +502,8 @@ class FolderCycle:
         keys |= self._baseline.keys_at(files)
         self.activity.record(actions, files)
         leaving = MoveFile, RemoveFile, RemoveNode
-        self.saves.note_leaving(e.node for e in actions if isinstance(e, leaving))
+        left = (each.node for each in actions if isinstance(each, leaving))
+        self.saves.former.note_leaving(left)
         then = self._applier.apply(actions, files, keys, is_read_only=is_read_only)
         self._queue(then, files)
         held = (path for path, why in then.left_out.items() if why == ERASED)
@@ -520,31 +517,20 @@ class FolderCycle:
         return match(self._baseline, synced, vault)
 
     def _take_late_saves(
-        self, files: Scanned, keys: set[NodeKey], verdicts: Verdicts, vault: VaultScan
+        self, files: Scanned, keys: set[NodeKey], verdicts: Verdicts
     ) -> bool:
         """Take the saves at former paths of notes. If there are any, queue the
         `files` and `keys` for the next round, and return True.
         """
-        others = self._deps.others
-        forward = others.forward_save if others and vault.has_others else None
-        # A note's file that has swapped its name with another one is no editor's save.
-        swapped = {*verdicts.renamed.values()} & self._baseline.paths.keys()
-        saved = vault.without_moved_in({e: files[e] for e in files if e not in swapped})
-        if others is not None:
-            personal = (e for e in vault.neighbours if e.space == PERSONAL)
-            around = enclosing_vault(
-                self._disk.path, {e.path: e.source for e in personal}
-            )
-            self.saves.former.follow(others.readers(), around)
-            self.saves.inherit_bases(saved)
-        nodes = () if self._deps.is_read_only() else self.saves.take(saved, forward)
-        held, self.saves.held = self.saves.held, set()
-        if nodes or held:
-            paths = [*(e for e in files if e not in held), *self.saves.new_paths]
-            self.saves.new_paths = set()
-            self._queue(Followup(nodes={*keys, *nodes}, settled=paths))
-            self._files.left_out |= dict.fromkeys(held, HELD)
-        return bool(nodes or held)
+        self.saves.inherit_bases(files)
+        forward = self._deps.others.forward_save if self._deps.others else None
+        then = self.saves.take(verdicts.late_saves, forward)
+        if not (then.nodes or then.left_out):
+            return False
+        then.nodes |= keys
+        then.settled += (path for path in files if path not in then.left_out)
+        self._queue(then)
+        return True
 
     def _sync_folders(self, actions: Sequence[FileAction]) -> None:
         # A missing folder may be part of a mass deletion, so unlist none while files
@@ -572,7 +558,7 @@ class FolderCycle:
         }
         marks = {path: file.mark for path, file in new.items()}
         unknown = {at: e for at, e in marks.items() if not nodes.with_item(item_at(at))}
-        erased = self._graph.erased(marks) | self.saves.former.erased(unknown)
+        erased = self._graph.erased(marks) | vault.erased(unknown)
         has_new = any(e in nodes.visible and e not in baseline.entries for e in keys)
         return Known(
             baseline,

@@ -7,7 +7,7 @@ from functools import cached_property, partial
 
 import msgspec
 
-from crdt.graph.origin import is_erased, is_mixture, moved_to, origin_of
+from crdt.graph.origin import is_erased, is_mixture, origin_of, was_moved
 from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.index.graph_index import TRASHED, UNLISTED_STATE, VISIBLE
@@ -19,7 +19,6 @@ from daemon.formats.markdown.attachments import FILE_TYPE, told_by
 from daemon.formats.markdown.notes import PLACEHOLDER_TYPE, key_of
 from daemon.notes.free_keys import free_key
 from daemon.notes.imports.parts import ReadItem
-from daemon.notes.imports.renames import BY_LINES, own_text
 
 
 class SourceIdentity(msgspec.Struct, frozen=True):
@@ -56,7 +55,7 @@ class SourceKeys:
         if item.name in self.in_other_table:
             self.by_item.setdefault(item.name, self.in_other_table[item.name])
         key = self.by_item.get(item.name)
-        if key is None or self._is_mixture(key) or self._is_of_moved_note(key, item):
+        if key is None or self._is_retired(key):
             is_file = item.is_note or item.node.type == FILE_TYPE
             key = free_key(
                 self.source,
@@ -91,23 +90,14 @@ class SourceKeys:
         origin = origin_of(node)
         return origin is not None and origin.source != self.source
 
-    def _is_mixture(self, key: NodeKey) -> bool:
-        """Whether a node mixed unrelated files, and so must stay in the trash for other
-        devices to see.
+    def _is_retired(self, key: NodeKey) -> bool:
+        """Whether a node must stay in the trash, and its key unused.
+
+        Other devices have yet to see that it mixed unrelated files, or may still send
+        changes of a note that has left for another space.
         """
         node = self._trashed(key)
-        return node is not None and is_mixture(node)
-
-    def _is_of_moved_note(self, key: NodeKey, item: ReadItem) -> bool:
-        """Whether a key is that of a note which left for another space, and which the
-        item does not resemble. Late edits of that note still come to this key.
-        """
-        node = self._trashed(key) if item.is_note else None
-        if node is None or moved_to(node) is None:
-            return False
-        texts = body_text(self._replica, key), item.text
-        old, new = (own_text(each, frozenset()) for each in texts)
-        return old != new and not BY_LINES.holds(old, new)
+        return node is not None and (is_mixture(node) or was_moved(node))
 
     def _trashed(self, key: NodeKey) -> Node | None:
         index = self._replica.index
@@ -121,10 +111,9 @@ class SourceKeys:
         state = index.states[index.keys.number(key)]
         if state not in (VISIBLE, UNLISTED_STATE):
             return not (
-                self._is_mixture(key)
+                self._is_retired(key)
                 or self._is_restorable_elsewhere(key)
                 or self._was_other_file(item, key)
-                or self._is_of_moved_note(key, item)
             )
         node = self._node(key)
         if node is None or origin_of(node) is not None:
@@ -136,7 +125,7 @@ class SourceKeys:
     def _is_restorable_elsewhere(self, key: NodeKey) -> bool:
         """Whether the trash has a note under this key that is not of this source."""
         node = self._trashed(key)
-        if node is None or is_erased(node) or moved_to(node) is not None:
+        if node is None or is_erased(node):
             return False
         is_own_note = node.has_body and not (origin_of(node) or self.has_older_nodes)
         return is_own_note or self._is_foreign(node)

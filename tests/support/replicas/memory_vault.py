@@ -4,7 +4,7 @@ from collections import defaultdict
 from dataclasses import dataclass, field
 
 from crdt.store.sources.notes_folders import FileMark
-from daemon.notes.folders.match.evidence import OtherFolder
+from daemon.notes.folders.match.evidence import FormerNote, OtherFolder
 
 OWN = ""
 """The name of the folder that asks."""
@@ -32,6 +32,7 @@ class MemoryVault:
     last_synced: dict[str, bytes] = field(default_factory=lambda: defaultdict(bytes))
     has_just_started: bool = False
     scans: int = 0
+    former: dict[str, list[FormerNote]] = field(default_factory=dict)
 
     @property
     def has_others(self):
@@ -48,6 +49,12 @@ class MemoryVault:
 
     def synced(self, entries):
         return {each.node: self.last_synced[each.node] for each in entries}
+
+    def former_notes(self, files):
+        return {at: self.former[at] for at in files if at in self.former}
+
+    def versions(self, key):
+        return [self.last_synced[key]]
 
     def contents(self, paths, folder=None):
         name = OWN if folder is None else folder.path

@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from crdt.errors import ConflictError, FractalityError, RefusedError
 from crdt.graph.commands import Executable, PutUnlisted
 from crdt.graph.conflict_copies import copy_path, original_name
-from crdt.graph.origin import is_erased
+from crdt.graph.origin import is_erased, moved_to
 from crdt.graph.records import SHARED_STATE_KEY, Metadata
 from crdt.graph.replaced_files import first_version, with_replaced
 from crdt.ids import NodeKey
@@ -182,8 +182,11 @@ class AttachmentIntake:
         self, replica: Replica, stored: StoredAttachment, changes: _Changes
     ) -> _Result:
         entry, node = stored.entry, stored.node
+        last = any_node(replica, entry.node) if entry and node is None else None
         if node is not None:
             key, stored = node.key, replace(stored, item=node.item)
+        elif last is not None and moved_to(last) is not None:
+            key = last.key  # this is a late change
         else:
             key = self._nodes.key_for(replica, stored.item, stored.file)
         now = self._nodes.now(replica, key)

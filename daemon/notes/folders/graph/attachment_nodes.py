@@ -87,8 +87,7 @@ class AttachmentNodes:
         item, entry = stored.item, stored.entry
         own = stored.own | as_dated(stored.digest, stored.mark.time_ns // 1_000_000)
         node = any_node(replica, key)
-        # A late change of a moved attachment is no new file, so it keeps the mark.
-        if not (entry and entry.node == key and node and moved_to(node) is not None):
+        if node is None or moved_to(node) is None:  # else it is a late change
             own |= first_meetings.birth_marks(replica, self._settings, key, item)
         modes = NEW_FILE if entry is None else entry.modes
         own |= self._modes.marks(replica, key, stored.mode, modes)

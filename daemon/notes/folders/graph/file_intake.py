@@ -28,6 +28,7 @@ from crdt.graph.origin import (
     became,
     has_outlived_erasure,
     is_erased,
+    is_mixture,
     moved_to,
     origin_of,
 )
@@ -246,11 +247,11 @@ class FileIntake:
         notes, agreed = self._source.notes(replica), read.agreed
         if agreed is not None:
             self._check_base(replica, agreed)
+            if first_meetings.was_deleted_with(replica, agreed, read.content):
+                entry = _agreement(read, agreed.node, _item_of(replica, read), agreed)
+                return _Staged(read, entry, (), (), is_alone=False)
             self._revive(replica, agreed.node)
         item, mixed = _item_of(replica, read), None
-        if agreed and first_meetings.was_deleted_with(replica, agreed, read.content):
-            entry = _agreement(read, agreed.node, item, agreed)
-            return _Staged(read, entry, (), (), is_alone=False)
         if agreed is not None and first_meetings.has_mixture(replica, agreed.node):
             mixed, agreed, item = agreed, None, read.item
             self._source.set_apart_at(replica, item)
@@ -368,13 +369,16 @@ class FileIntake:
             raise ConflictError(ERASED)
 
     def _revive(self, replica: Replica, key: NodeKey) -> None:
-        """Revive a node that was renamed or merged, so that it can take a file edit.
+        """Revive a trashed node for an edit of its file, with a path of its own if
+        another note has taken that one.
 
-        The edit then moves on to its successor, as if another device had made it.
+        If it was renamed or merged, the edit then moves on to its successor, as if
+        another device had made it.
         """
         node, notes = any_node(replica, key), self._source.notes(replica)
-        origin = origin_of(node) if node and became(node) else None
-        if origin is None or first_meetings.has_mixture(replica, key):
+        if node is None or node.deleted_ms is None or is_mixture(node):
+            return
+        if (origin := origin_of(node)) is None:
             return
         commands: list[Executable] = [Revive(key)]
         keys = notes.keys()
@@ -382,6 +386,8 @@ class FileIntake:
             item = next(e for e in numbered_paths(origin.item) if e not in keys)
             own = msgspec.structs.replace(origin, item=item)
             commands.append(SetOrigin(key=key, origin=own, is_displaced=True))
+        elif not became(node):
+            return  # the edit itself revives it
         self._source.write(replica, commands=commands)
         notes.follow([key])
 

@@ -34,7 +34,6 @@ from crdt.graph.commands import (
 from crdt.graph.origin import (
     as_made,
     as_replaced,
-    as_returned,
     former_items,
     has_more_makers,
     is_made_in,
@@ -86,8 +85,7 @@ def birth_marks(
     if node is not None and node.deleted_ms is None and origin_of(node) is not None:
         return {}
     before = {} if node is None else node.metadata
-    # These are about the file that the node had before.
-    cleared = dict.fromkeys(before.keys() & {ANCESTRY}, "") | as_returned(before)
+    cleared = dict.fromkeys(before.keys() & {ANCESTRY}, "")  # that of its former file
     return as_made(before, folder.mark, key, item) | cleared
 
 

@@ -1,40 +1,56 @@
-"""Says whether a file is an editor's save of a note that has left the file's path."""
+"""Says which files are an editor's saves of notes that have left the files' paths."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Final
 
 from msgspec.structs import replace
 
+from crdt.store.sources.notes_folders import BaselineEntry
+from daemon.formats.markdown.notes import is_note
+from daemon.notes.folders.baseline import Baseline
+from daemon.notes.folders.match.evidence import FormerNote, Vault
+from daemon.notes.folders.plan.states import FileNow, LateSave
 from daemon.notes.imports.renames import BY_LINES, own_text
 
 _SAME_NOTE: Final = replace(BY_LINES, of=max)
 
 
-def is_late_save(
-    saved: bytes,
-    versions: Sequence[bytes],
-    *,
-    other: bytes | None,
-    is_repeated: bool,
+def late_saves(
+    baseline: Baseline, files: Mapping[str, FileNow], vault: Vault
+) -> Iterator[LateSave]:
+    """Yield the late saves among new and changed `files`."""
+    marks = {at: e.mark for at, e in files.items() if is_note(at)}
+    saved = {at: mark for at, mark in marks.items() if not baseline.has_file(mark)}
+    former = vault.former_notes(saved) if saved else {}
+    for path, content in vault.contents(former).items():
+        there = baseline.at(path)
+        notes = (e for e in former[path] if _is_of(e, content, there, vault))
+        if (note := next(notes, None)) is not None:
+            yield LateSave(path, content, note)
+
+
+def _is_of(
+    note: FormerNote, saved: bytes, there: BaselineEntry | None, vault: Vault
 ) -> bool:
-    """Whether the bytes `saved` at a renamed note's former path are an edit of it.
-
-    `versions` are the note's contents, the newest first. `other` is the synced content
-    of the note that has the path now. A save `is_repeated` if one came there before.
-    """
-    if other is None and not is_repeated:
-        # An unchanged text may be a copy that was made on purpose.
-        return saved not in versions and is_save_of(saved, versions)
+    """Whether a save is of a former `note`, and not of the one that is `there` now."""
+    if note.node is not None:
+        return _is_edit(saved, note.versions())
+    held = vault.synced([there])[there.node] if there else b""
+    if note.entry is there:  # it may be the very note, from before it was shared
+        if there is None or resembles_any(saved, vault.versions(there.node)):
+            return False
+    elif note.entry is not None:
+        own = vault.contents([note.entry.path]).get(note.entry.path)
+        if own is None or (there and resembles(own, held)):
+            return False  # it was renamed back, or the two have swapped back
+        if there is None and not note.is_repeated:
+            # An unchanged text may be a copy that was made on purpose.
+            return saved not in note.versions() and _is_edit(saved, note.versions())
     # A repeated save has no new line, and must not replace the other note either.
-    return is_of_former_note(saved, versions, other or b"")
+    return not resembles(saved, held) and resembles_any(saved, note.versions())
 
 
-def is_of_former_note(saved: bytes, versions: Iterable[bytes], other: bytes) -> bool:
-    """Whether a save resembles a note's `versions`, and not the `other` note."""
-    return resembles_any(saved, versions) and not resembles(saved, other)
-
-
-def is_save_of(saved: bytes, versions: Sequence[bytes]) -> bool:
+def _is_edit(saved: bytes, versions: Sequence[bytes]) -> bool:
     """Whether a file is a note's last version, edited or not.
 
     Any other one without a new line is more likely the next note from its template.

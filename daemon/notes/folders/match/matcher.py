@@ -3,7 +3,8 @@
 Rules of this file:
 
 1. Stronger evidence comes first, in whichever space: stat, then digest, then lines.
-2. A file is the successor of one note at most.
+2. A file is the successor of one note at most. Only one that is none can be an editor's
+   save of a note that has left its path.
 3. A note whose path has another file moves on only if that file is another note's, or
    does not resemble it. Otherwise the file is an edit, and a similar one is a copy.
 """
@@ -13,6 +14,8 @@ from collections.abc import Collection, Iterable, Mapping, Sequence, Set
 from itertools import islice
 from posixpath import basename, dirname
 from typing import Final
+
+from msgspec.structs import replace
 
 from crdt.ids import NodeKey
 from crdt.store.sources.departures import Destination
@@ -25,6 +28,7 @@ from crdt.store.sources.notes_folders import (
 from daemon.formats.markdown.notes import is_note
 from daemon.notes.folders.baseline import Baseline
 from daemon.notes.folders.match.evidence import OtherFolder, Vault, identities
+from daemon.notes.folders.match.former_paths import late_saves
 from daemon.notes.folders.note_paths import SyncKind, item_at, kind_at
 from daemon.notes.folders.plan.states import FileNow, Scanned, Verdicts
 from daemon.notes.imports.renames import (
@@ -71,8 +75,16 @@ class _Matcher:
         self._crossed: dict[NodeKey, Destination] = {}
 
     def verdicts(self) -> Verdicts:
-        if first := self._displaced():
-            return first
+        files = self._new | self._changed
+        found = self._displaced() or self._moved()
+        if found.are_displaced and found.crossed:
+            return found
+        taken = {*found.renamed.values()}
+        rest = {path: file for path, file in files.items() if path not in taken}
+        saves = [*late_saves(self._baseline, rest, self._vault)]
+        return replace(found, late_saves=saves)
+
+    def _moved(self) -> Verdicts:
         inodes = {e.mark.inode for e in (*self._new.values(), *self._changed.values())}
         self._cross_by_stat([e for e in self._left() if e.file.inode not in inodes])
         self._rename_by_lines(self._rename_by_digest())

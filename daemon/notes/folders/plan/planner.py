@@ -206,6 +206,7 @@ class _Planner:
                 # It is back from there, so its successor is trashed too. It is new now.
                 return Forget(entry.node)
             case _:
+                self._taken[self._fold(entry.path)] = False
                 return RemoveFile(entry.node)
 
     def _without_file(self, entry: BaselineEntry, node: NodeNow | None) -> FileAction:

@@ -83,8 +83,9 @@ def renamed_nodes(known: Known, touched: Iterable[NodeKey]) -> Iterator[NodeRena
         entry = left.pop(node.item if former is None else former.item, None)
         if entry is None:
             continue
-        if node.file and former is None and node.file.hash != entry.digest.hex():
-            continue  # the versions of two attachments cannot be compared
+        is_equal = node.file is not None and node.file.hash == entry.digest.hex()
+        if former is None and not is_equal:
+            continue  # a path alone does not make it the same note
         item = f"{key}{SUFFIX}"
         is_named = entry.item == f"{entry.node}{SUFFIX}" and is_kept_note(item)
         is_named = is_named and is_safe_path(item) and not node.is_born_as_file

@@ -1,6 +1,6 @@
 """The inputs of a plan: the baseline, and the current state of files and nodes."""
 
-from collections.abc import Callable, Container, Iterable, Mapping
+from collections.abc import Callable, Container, Iterable, Mapping, Sequence
 from enum import Enum, auto
 
 import msgspec
@@ -11,6 +11,7 @@ from crdt.store.sources.departures import Destination
 from crdt.store.sources.notes_folders import FileMark
 from daemon.attachments.described import DescribedFile
 from daemon.notes.folders.baseline import Baseline, KeysByValue
+from daemon.notes.folders.match.evidence import FormerNote
 from daemon.notes.folders.note_paths import folded
 
 
@@ -106,6 +107,14 @@ type Scanned = Mapping[str, FileNow | None]
 """The current state of each path that may have changed; None if there is no file."""
 
 
+class LateSave(msgspec.Struct, frozen=True):
+    """A file that an editor has saved at a path which its note has left."""
+
+    path: str
+    content: bytes
+    note: FormerNote
+
+
 class Verdicts(msgspec.Struct, frozen=True):
     """Where the matcher has found the notes whose files are missing or have changed."""
 
@@ -117,6 +126,7 @@ class Verdicts(msgspec.Struct, frozen=True):
     """The contents of the crossed notes that were saved since their last sync."""
     removed_elsewhere: Container[NodeKey] = ()
     """Notes whose files went to another space, whose sync has deleted them."""
+    late_saves: Sequence[LateSave] = ()
     are_displaced: bool = False
     """Whether unlike files have their paths. Those are matched in the next round."""
 

@@ -1,23 +1,30 @@
-"""Reads note texts and other spaces' folders from the disk, as the matcher asks."""
+"""Reads note texts, and the folders and pasts of other spaces, as a cycle asks."""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
+from functools import partial
 from pathlib import Path
+from posixpath import join
 from typing import Final, Protocol
 
 import msgspec
 
 from crdt.errors import StoreError
-from crdt.graph.records import Node
+from crdt.graph.folder_records import UnshareRecord, decode_unshare_records
+from crdt.graph.moves import PERSONAL
+from crdt.graph.records import SHARED_STATE_KEY, Node
 from crdt.ids import NodeKey
+from crdt.read_model.graph_view import any_node
+from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import BaselineEntry, FileMark
 from daemon.formats.markdown.notes import MAX_NOTE_BYTES
 from daemon.notes.folders.apply.late_saves import SaveOutcome
 from daemon.notes.folders.baseline import Baseline
 from daemon.notes.folders.graph.folder_graph import FolderGraph
-from daemon.notes.folders.in_owner import InOwner
-from daemon.notes.folders.match.evidence import OtherFolder, identities
-from daemon.notes.folders.note_paths import is_synced
+from daemon.notes.folders.graph.old_copies import may_be_erased
+from daemon.notes.folders.in_owner import InOwner, in_groups
+from daemon.notes.folders.match.evidence import FormerNote, OtherFolder, identities
+from daemon.notes.folders.note_paths import is_synced, item_at
 from daemon.notes.folders.notes_disk import NotesDisk, disk_at
 from daemon.notes.folders.plan.actions import (
     FileAction,
@@ -26,6 +33,7 @@ from daemon.notes.folders.plan.actions import (
     TakeFile,
 )
 from daemon.notes.folders.plan.states import Scanned
+from daemon.notes.folders.scan.former_notes import EnclosingVault, FormerNotes
 from daemon.sync.store_and_forward.disk import FolderFaultError
 
 _RECENT_MS: Final = 60_000
@@ -130,11 +138,14 @@ class VaultScan:
         disk: NotesDisk,
         graph: FolderGraph,
         activity: FolderActivity,
-        neighbours: Sequence[Neighbour],
+        former: FormerNotes,
+        others: OtherSpaces | None,
     ) -> None:
         self._disk, self._graph, self._activity = disk, graph, activity
-        self.neighbours: Final = neighbours
-        self.has_others: Final = bool(neighbours)
+        self.neighbours: Final = others.neighbours() if others else ()
+        self.has_others: Final = bool(self.neighbours)
+        self._former, former.readers = former, others.readers() if others else {}
+        former.vault = self._enclosing_vault() if PERSONAL in former.readers else None
         self.has_just_started: Final = activity.has_just_started
         self._folders: list[OtherFolder] | None = None
 
@@ -182,16 +193,38 @@ class VaultScan:
                 found.update(e for at, mark in marks for e in identities(at, mark))
         return found
 
-    def without_moved_in(self, files: Scanned) -> Scanned:
-        """Return the `files` that exist, except those that another space has synced:
-        such a file is no editor's save of a note here.
-        """
+    def former_notes(
+        self, files: Mapping[str, FileMark]
+    ) -> Mapping[str, Sequence[FormerNote]]:
+        # A file that another space has synced has moved in, and is no editor's save.
         others = [e.activity.baseline for e in self.neighbours if e.activity]
-        return {
-            path: file
-            for path, file in files.items()
-            if file and not any(each.has_file(file.mark) for each in others)
-        }
+        paths = [at for at in files if not any(e.has_file(files[at]) for e in others)]
+        return self._former.at(paths, has_others=self.has_others)
+
+    def versions(self, key: NodeKey) -> Sequence[bytes]:
+        return self._former.versions(key)
+
+    def erased(self, new: Mapping[str, FileMark]) -> set[str]:
+        """Return the `new` files that may be old copies of notes that were erased in
+        their folder's former space.
+        """
+        readers, found = self._former.readers, set[str]()
+        if (vault := self._former.vault) is not None:
+            items = {path: join(vault.folder, path) for path in new}
+            return _erased_in(readers[PERSONAL], vault.source, items, new)
+        for each in self._graph.read(_unshared) if readers and new else ():
+            if each.vault == self._graph.source and each.space in readers:
+                start = f"{each.path}/"
+                items = {e: e.removeprefix(start) for e in new if e.startswith(start)}
+                found |= _erased_in(readers[each.space], each.source, items, new)
+        return found
+
+    def _enclosing_vault(self) -> EnclosingVault | None:
+        for each in self.neighbours:
+            if each.space == PERSONAL and self._disk.path.is_relative_to(each.path):
+                folder = self._disk.path.relative_to(each.path).as_posix()
+                return EnclosingVault(each.source, item_at(folder))
+        return None
 
     def _scanned(self, folder: Neighbour) -> OtherFolder:
         marks, activity = disk_at(Path(folder.path)).scan(is_synced), folder.activity
@@ -209,3 +242,21 @@ class VaultScan:
             claimed={item for source, item in found if source == folder.source},
             removed=activity.removed.all() if activity else (),
         )
+
+
+def _erased_in(
+    read: InOwner, source: str, items: Mapping[str, str], marks: Mapping[str, FileMark]
+) -> set[str]:
+    """`items` are the paths that files had in a `source`, by their paths here."""
+    is_old = partial(may_be_erased, source=source, added_ms=0)
+
+    def find(paths: Sequence[str], replica: Replica) -> list[str]:
+        return [each for each in paths if is_old(replica, items[each], marks[each])]
+
+    groups = in_groups([*items], 1_000)
+    return {path for each in groups for path in read(partial(find, each))}
+
+
+def _unshared(replica: Replica) -> list[UnshareRecord]:
+    state = any_node(replica, SHARED_STATE_KEY)
+    return decode_unshare_records(state.metadata) if state else []

@@ -1,13 +1,16 @@
 """The matcher finds each note wherever its file has gone, and gives no file twice."""
 
 from dataclasses import replace
+from functools import partial
 from itertools import count
 
 from hypothesis import given
 from hypothesis import strategies as st
+from msgspec import structs
 
 from crdt.store.sources.notes_folders import BaselineEntry, content_digest
 from daemon.notes.folders.baseline import Baseline
+from daemon.notes.folders.match.evidence import FormerNote
 from daemon.notes.folders.match.matcher import match
 from daemon.notes.folders.plan.states import FileNow
 from tests.support.replicas.memory_vault import OWN, File, MemoryVault
@@ -53,6 +56,21 @@ class Story:
                 files[place] = File(text_of(inode), inode, 2)
             case "delete":
                 del files[at], self.places[name]
+
+    def sync(self):
+        """Record the renames in the baseline, and the paths that notes have left."""
+        for name, (_, path) in moved(self).items():
+            entry = self.baseline.entries[name]
+            self.baseline.put(entry := structs.replace(entry, item=path, path=path))
+            note = FormerNote(name, 0, partial(self.vault.versions, name), entry)
+            self.vault.former[f"{name}.md"] = [note]
+
+    def save(self, path, content):
+        self.vault.files[OWN, path] = File(content, next(self._inodes), 3)
+
+    def late_saves(self):
+        saves = match(self.baseline, self.scanned(), self.vault).late_saves
+        return {each.path: each.note.key for each in saves}
 
     def scanned(self):
         own = {at: e for (of, at), e in self.vault.files.items() if of == OWN}
@@ -140,3 +158,27 @@ def test_an_edited_note_is_found_after_the_other_space_has_read_it(story):
     story.vault.settled.update(story.vault.files)
 
     assert story.matched() == moved(story)
+
+
+OWN_PLACES = [each for each in PLACES if each[0] == OWN]
+
+
+@given(stories("move", places=OWN_PLACES), st.sampled_from(NOTES))
+def test_a_save_at_a_former_path_is_of_the_note_that_was_there(story, name):
+    """Whether the path is free, or another note has taken it."""
+    story.sync()
+    story.save(path := f"{name}.md", text_of(name) + b"Typed late.\n")
+
+    assert story.late_saves() == ({path: name} if name in moved(story) else {})
+
+
+@given(stories("move", places=OWN_PLACES), st.data())
+def test_no_other_act_at_a_former_path_is_a_late_save(story, data):
+    """Notes are edited, created, renamed back and swapped back."""
+    story.sync()
+    verbs = "move", "edit", "rewrite", "create"
+    acts = st.tuples(*map(st.sampled_from, (verbs, NOTES, OWN_PLACES)))
+    for each in data.draw(st.lists(acts, max_size=6)):
+        story.act(*each)
+
+    assert story.late_saves() == {}

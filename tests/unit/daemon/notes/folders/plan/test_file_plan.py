@@ -98,7 +98,6 @@ def shown_action(action):
         ("a:x b:x", "c:x d:x", "a:x b:x", "FileMoved a d, FileMoved b c"),
         ("a:x b:z", "b:x c:z", "a:x b:z", "FileMoved a b, FileMoved b c"),
         ("a:x b:z", "a:x b:z", "ab:x ba:z", "MoveFile a b 1, MoveFile b a"),
-        ("a:x", "a:x", "ba:x", "NodeRenamed a b"),
         ("a:x", "a:x", "a:x ba:z", "GiveItem b"),
     ],
 )
@@ -112,6 +111,7 @@ def test_all_kinds_have_one_plan(ending, baseline, disk, graph, wanted):
     [
         (("a:xy", "a:xy", "a:xyz"), {}, "WriteFile a a"),
         (("a:xy", "a:xy", "a:xz"), {}, "TakeFile a a"),
+        (("a:x", "a:x", "ba:x"), {}, "NodeRenamed a b"),
         (("a:x", "a:x", "a:z"), {}, "TakeFile a a"),
         (("a:x", "a:x", "a:UNSEEN"), {}, "TakeFile a a"),
         (("a:x", "a:x", "a:NO_FILE"), {}, "LeaveOut a"),
@@ -129,6 +129,19 @@ def test_all_kinds_have_one_plan(ending, baseline, disk, graph, wanted):
 def test_versions_and_settings_change_the_plan(states, more, wanted):
     """A file gives way only to a version whose author knew it."""
     assert planned(".png", *states, **more) == wanted
+
+
+@pytest.mark.parametrize(
+    ("disk", "heirs", "wanted"),
+    [
+        ("a:x", {}, "RemoveFile a, WriteFile b a"),
+        ("a:xy", {}, "TakeFile a a, WriteFile b a 1"),
+        ("a:xy", {"b": "a"}, "NodeRenamed a b"),
+    ],
+)
+def test_a_file_stays_with_its_note_when_another_takes_the_path(disk, heirs, wanted):
+    """Else its edit would be merged into that other note. Only an heir gets it."""
+    assert planned(".md", "a:x", disk, "ba:z", heirs=heirs) == wanted
 
 
 @pytest.mark.parametrize("path", ["a_b/Why_~627fe4.md", "a_b/Why_ 2.md", "a_b/Why_.md"])
