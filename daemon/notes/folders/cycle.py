@@ -77,6 +77,7 @@ from daemon.notes.folders.scan.vault_scan import FolderActivity, OtherSpaces, Va
 from daemon.notes.folders.transfers import Submit, Transfers
 from daemon.notes.foreign_files import CONFLICT_COPY, PLACEHOLDER
 from daemon.notes.moving.folder_tree import is_within
+from daemon.sync.store_and_forward.disk import FolderFaultError
 
 _ROUNDS: Final = 8
 _WORKER_MS: Final = 100
@@ -200,6 +201,12 @@ class FolderCycle:
         harmless = CONFLICT_COPY, PLACEHOLDER, NO_FILE
         return [path for path, why in reasons if why not in harmless]
 
+    def is_urgent(self) -> bool:
+        """Whether a file has changed, or bulk work is under way."""
+        with suppress(FolderFaultError):  # the next step reports it
+            return self._scanner.has_more or self._files.has_changes()
+        return True
+
     def files_changed(self, paths: Iterable[str]) -> None:
         """Queue files to be checked again."""
         self._files.add(filter(self._files.is_wanted, paths))
@@ -288,9 +295,10 @@ class FolderCycle:
             self._forget_disks()
             self._queue_due()
             for _ in range(_ROUNDS):
-                if is_ended() or not self._round():
+                if is_ended() or not self._round() or self._scanner.has_more:
                     break
-            if self._are_folders_due and self.gone is None and not is_ended():
+            is_cut_short = is_ended() or self._scanner.has_more
+            if self._are_folders_due and self.gone is None and not is_cut_short:
                 self._sync_folders([])
             if not self._scanner.touched:
                 self._transfers.release(lambda job: job.path in self._files)
@@ -500,6 +508,7 @@ class FolderCycle:
         if actions and (self._are_folders_due or self._folders.are_affected(actions)):
             self._sync_folders(actions)
         keys |= self._baseline.keys_at(files)
+        actions, keys = self._scanner.ration(actions, keys)
         self.activity.record(actions, files)
         leaving = MoveFile, RemoveFile, RemoveNode
         left = (each.node for each in actions if isinstance(each, leaving))
@@ -605,6 +614,8 @@ class FolderCycle:
             return None
         if self.awaits_spaces:
             return _OTHER_SPACES_MS
+        if self._scanner.has_more:
+            return 1
         waits = [self._files.next_ms(), _WORKER_MS if self._transfers.pending else None]
         if not any(waits) and (
             self._scanner.touched or self._scanner.waiting or self._must_walk

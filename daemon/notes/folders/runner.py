@@ -157,11 +157,13 @@ class CycleRunner:
         self._stopped.set()
 
     def _gather(self) -> None:
-        """Wait for the rest of a bulk change, since each step has a fixed cost."""
+        """Wait for the rest of a bulk change, since each step has a fixed cost. A saved
+        file does not wait.
+        """
         deadline = time.monotonic() + _GATHER_SECONDS
         while self._heard_nodes >= _MANY_NODES and time.monotonic() < deadline:
             self._heard_nodes = 0
-            if self._ended.wait(_GAP_SECONDS):
+            if self._cycle.is_urgent() or self._ended.wait(_GAP_SECONDS):
                 return
             self._hear(0)
         self._heard_nodes = 0

@@ -366,14 +366,22 @@ class FolderGraph:
         """Return the keys of changed editor settings, if this device syncs any."""
         return self._in_owner(self._editor.changed_keys) if self._has_editor else []
 
+    def settle_links(self) -> bool:
+        """Update one batch of links and edges; return whether more remain."""
+        return self._in_owner(lambda e: self._source.linker(e).settle(self.wall_ms()))
+
     def nodes(
-        self, keys: Collection[NodeKey], entries: Mapping[NodeKey, BaselineEntry]
+        self,
+        keys: Collection[NodeKey],
+        entries: Mapping[NodeKey, BaselineEntry],
+        *,
+        awaits_links: bool = True,
     ) -> dict[NodeKey, NodeNow | Absence]:
         """Return the state of each of these nodes that is visible or has an entry."""
 
         def find(replica: Replica) -> dict[NodeKey, NodeNow | Absence] | None:
             now_ms = self.wall_ms()
-            if self._source.linker(replica).settle(now_ms):
+            if awaits_links and self._source.linker(replica).settle(now_ms):
                 return None
             if not replica.is_read_only and (again := needed_again(replica, keys)):
                 replica.apply(again, now_ms)
@@ -661,10 +669,6 @@ class FolderGraph:
         self._in_owner(
             lambda replica: self._source.linker(replica).expected.change(*items)
         )
-        while self._in_owner(
-            lambda each: self._source.linker(each).settle(self.wall_ms())
-        ):
-            pass
 
     def _is_read_only(self) -> bool:
         return self._in_owner(lambda replica: replica.is_read_only)

@@ -1,6 +1,9 @@
-"""Reloads the nodes that may have changed, and says which are ready to be planned."""
+"""Reloads the nodes that may have changed, and says which are ready to be planned.
 
-from collections.abc import Callable, Collection, Iterable
+Bulk work in the graph is handed out in parts, and saved files are read between them.
+"""
+
+from collections.abc import Callable, Collection, Iterable, Sequence
 from typing import Final
 
 from msgspec.structs import replace
@@ -12,8 +15,12 @@ from daemon.notes.folders.baseline import Baseline
 from daemon.notes.folders.graph.folder_graph import FolderGraph
 from daemon.notes.folders.in_owner import in_groups
 from daemon.notes.folders.notes_disk import NotesDisk
+from daemon.notes.folders.plan.actions import FileAction, WriteFile
 from daemon.notes.folders.plan.states import FolderNodes, NodeNow, Scanned
 from daemon.notes.folders.scan.scanner import FolderScanner
+
+_MOST_REWRITES: Final = 200
+"""The most files that one round writes anew."""
 
 
 class NodeScanner:
@@ -35,11 +42,21 @@ class NodeScanner:
         """Nodes whose planning waits until the file at this path has been read."""
         self._expected: set[str] = set()
         """New, unread files that were announced to the graph; see `_expect`."""
+        self._is_linking = False
+        """Whether batches of links remain, for which the touched nodes wait."""
+        self._backlog: list[NodeKey] = []
+        """Nodes whose files are to be written anew in later rounds."""
+
+    @property
+    def has_more(self) -> bool:
+        """Whether the next part of some bulk work is due."""
+        return self._is_linking or bool(self._backlog)
 
     def begin(self, *, is_current: bool) -> None:
         """Load all nodes, and queue them. `is_current` says that only the ignore rules
         have changed since they were last loaded.
         """
+        self._is_linking, self._backlog = False, []
         entries, visible = self._baseline.entries, self.nodes.visible
         keys = {*entries, *visible, *(() if is_current else self._graph.all_keys())}
         # Only a note without a file has a path that depends on the shared folders.
@@ -56,8 +73,11 @@ class NodeScanner:
 
         `name_anew` returns the notes whose properties may name some renamed files.
         """
-        self._expect()
-        touched, self.touched = self.touched, set()
+        if self._expect() or self.touched or self._is_linking:
+            self._is_linking = self._graph.settle_links()
+        saves = self._take_saves() if self._is_linking else None
+        touched = self.touched if saves is None else self._baseline.keys_at(saves)
+        self.touched = self.touched - touched
         if SHARED_STATE_KEY in touched:
             touched.update(self._graph.changed_editor_keys())
         gone, renamed = self._load(touched)
@@ -70,11 +90,13 @@ class NodeScanner:
         # may change.
         self.touched |= self._graph.linking(gone)
         self.touched |= name_anew(renamed)
-        files = self._files.take()
+        files = self._files.take() if saves is None else saves
         if files or touched:
             self._graph.writes.store()  # the next stages read merge bases
         self._update_deleted(path for path, file in files.items() if file is None)
         due = [key for key, path in self.waiting.items() if path not in self._files]
+        due += self._backlog[:_MOST_REWRITES]
+        del self._backlog[:_MOST_REWRITES]
         keys = set[NodeKey]()
         for key in (*due, *touched):
             entry, node = self._baseline.entries.get(key), self.nodes.visible.get(key)
@@ -87,8 +109,36 @@ class NodeScanner:
                     self._files.recheck(entry)
         return files, keys
 
-    def _expect(self) -> None:
-        """Announce new, unread files to the graph, so that links wait for them.
+    def ration(
+        self, actions: Sequence[FileAction], keys: set[NodeKey]
+    ) -> tuple[list[FileAction], set[NodeKey]]:
+        """Return a plan and its nodes without the writes that later rounds will do."""
+        rewrites = [
+            each.node
+            for each in actions
+            if isinstance(each, WriteFile) and not each.is_gone
+            if each.node in self._baseline.entries
+        ]
+        self._backlog += (later := rewrites[_MOST_REWRITES:])
+        left = {*later}
+        now = [e for e in actions if not (isinstance(e, WriteFile) and e.node in left)]
+        return now, keys - left
+
+    def _take_saves(self) -> Scanned | None:
+        """Return the settled files. If one is gone, wait for all links instead, and
+        return None: a rename or a deletion needs the current state of all nodes.
+        """
+        files = self._files.take()
+        if all(files.values()):
+            return files
+        self._files.add_again(files)
+        while self._is_linking:
+            self._is_linking = self._graph.settle_links()
+        return None
+
+    def _expect(self) -> bool:
+        """Announce new, unread files to the graph, so that links wait for them; return
+        whether they have changed.
 
         Otherwise every device would create placeholders for those links.
         """
@@ -96,17 +146,19 @@ class NodeScanner:
             path for path in self._files.unread() if path not in self._baseline.paths
         )
         paths = {path for path in new if path in self._expected or self._disk.has(path)}
-        if paths != self._expected:
+        if has_changed := paths != self._expected:
             self._graph.expect(paths - self._expected, self._expected - paths)
             self._expected = paths
+        return has_changed
 
     def _load(self, keys: Collection[NodeKey]) -> tuple[list[NodeKey], list[NodeKey]]:
         """Reload the cached nodes with `keys`. Return the keys of the nodes that have
         left the folder, and the keys of the nodes that have a new file name.
         """
         gone, renamed = list[NodeKey](), list[NodeKey]()
+        entries, awaits_links = self._baseline.entries, not self._is_linking
         for group in in_groups([*keys]):
-            found = self._graph.nodes(group, self._baseline.entries)
+            found = self._graph.nodes(group, entries, awaits_links=awaits_links)
             for key in group:
                 before, now = self.nodes.visible.get(key), found.get(key)
                 self.nodes.put(key, now)

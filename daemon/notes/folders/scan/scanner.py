@@ -177,12 +177,7 @@ class FolderScanner(SettlingFiles):
         for path in paths:
             seen = self.seen[path]
             mark, is_settled = self.look(path, now_ms)
-            if (
-                seen is None
-                and mark is not None
-                and mark.proves(self._agreed_mark(path))
-            ):
-                # Unchanged: the system also reports the daemon's own writes.
+            if seen is None and self._is_agreed(path, mark):
                 del self.seen[path]
                 continue
             is_waiting = self.seen[path] is seen and not is_settled

@@ -67,6 +67,18 @@ class SettlingFiles:
         since_ms = self._awake_ms() - EMPTIED_MS
         self.seen |= {path: SeenFile(mark, since_ms) for path, mark in marks.items()}
 
+    def has_changes(self) -> bool:
+        """Whether a pending file may have changed. Drops those that have not."""
+        for path, seen in [*self.seen.items()]:
+            if seen is not None or not self._is_agreed(path, self._disk.mark(path)):
+                return True
+            del self.seen[path]
+        return False
+
+    def _is_agreed(self, path: str, mark: FileMark | None) -> bool:
+        """Whether a file is unchanged: the system also reports the daemon's writes."""
+        return mark is not None and mark.proves(self._agreed_mark(path))
+
     def look(self, path: str, now_ms: int) -> tuple[FileMark | None, bool]:
         """Return a pending file's stat, and whether it has stopped changing."""
         mark, seen = self._disk.mark(path), self.seen[path]

@@ -8,6 +8,7 @@ import pytest
 from crdt.errors import ConflictError
 from crdt.graph.commands import PutBody
 from crdt.read_model.graph_view import body_text
+from daemon.notes.folders.scan import node_scanner
 from daemon.notes.links import link_updates
 from daemon.notes.moving import moving
 from tests.support.replicas.mirrored import with_folders
@@ -109,6 +110,54 @@ def test_edits_between_the_batches_outlast_the_move_and_its_undo(one):
             path: files[path] + "\nLater.\n" for path in ("y/0.md", "y/5.md")
         }
         undo(one)
+
+
+@pytest.mark.parametrize("path", ["y/5.md", "x/Mill.md", "y/New.md"])
+def test_a_saved_file_is_read_between_the_batches(one, path):
+    """It reaches the graph while other texts still have the old name."""
+    fill(one, vault("Mill") | {f"z/{n}.md": "[[Mill]]\n" for n in range(10)})
+    steps = move_steps(one, **RENAME)
+    while not updated(one):
+        next(steps)
+    one.write(path, one.read().get(path, "") + "\nSaved.\n")
+    while not any("Saved." in text for text in one.texts().values()):
+        one.look()
+    assert updated(one) <= 3 * BATCH
+
+    one.settle()
+    files = vault("Weir") | {f"z/{n}.md": "[[Weir]]\n" for n in range(10)}
+    path = path.replace("Mill", "Weir")
+    assert one.read() == files | {path: files.get(path, "") + "\nSaved.\n"}
+    assert one.linked("y/5") == {"x/Mill"}
+
+
+def test_a_saved_file_is_read_between_the_rewritten_files(one, monkeypatch):
+    """It reaches the graph while other files still have the old name."""
+    monkeypatch.setattr(node_scanner, "_MOST_REWRITES", 1)
+    list(begin_rename(one))
+    while "Weir" not in "".join(one.read().values()):
+        one.look()
+    one.write("New.md", "Saved.\n")
+    while "New" not in one.texts():
+        one.look()
+    assert "Mill" in one.read()["y/5.md"]
+
+    one.settle()
+    assert one.read() == vault("Weir") | {"New.md": "Saved.\n"}
+
+
+def test_a_file_that_is_deleted_between_the_batches_stays_deleted(one):
+    """It has no link that the move changes, and is saved just before."""
+    fill(one, {"Other.md": "One.\n"} | {f"z/{n}.md": "[[Mill]]\n" for n in range(20)})
+    begin_rename(one)
+    one.write("Other.md", "Two.\n")
+    while one.texts()["Other"] != "Two.\n":
+        one.look()
+    (one.folder / "Other.md").unlink()
+    one.settle()
+
+    assert "Other" not in one.texts()
+    assert one.read().items() >= vault("Weir").items()
 
 
 def test_an_undo_between_the_batches_ends_the_move(one):
