@@ -11,6 +11,7 @@ import apsw
 import msgspec
 
 from crdt.graph.moves import NoteRef
+from crdt.graph.origin import NOT_ERASED
 from crdt.ids import KEY_END, NodeKey
 from crdt.store.sources.notes_folders import UNMARKED, FileMark
 
@@ -92,6 +93,27 @@ def end_departure(
         write_departure(connection, key, blank, is_pending=True)
     else:
         forget_departure(connection, key)
+
+
+def copy_departures(
+    former: apsw.Connection, connection: apsw.Connection, erased_ms: int
+) -> None:
+    """Copy the departures of a `former` store whose notes are in this one, unerased.
+
+    No text is copied that may precede an erasure at `erased_ms`.
+    """
+    select = "SELECT name, value FROM setting WHERE name >= ? AND name < ?"
+    insert = (
+        "INSERT OR IGNORE INTO setting (name, value)"
+        f" SELECT ?, ? FROM node WHERE key = ? AND state > 0 AND {NOT_ERASED}"
+    )
+    for start in (_PENDING, _RECORDED):
+        for name, value in former.execute(select, (start, start + KEY_END)):
+            found = _decode(value)
+            if erased_ms >= found.time_ms:
+                found = msgspec.structs.replace(found, content=None)
+            row = name, msgspec.msgpack.encode(found), name.removeprefix(start)
+            connection.execute(insert, row)
 
 
 def _read(connection: apsw.Connection, name: str) -> Departure | None:

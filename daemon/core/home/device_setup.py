@@ -35,6 +35,7 @@ from crdt.store.settings import (
     write_folders,
     write_schedule,
 )
+from crdt.store.sources.departures import copy_departures
 from crdt.store.sources.notes_folders import (
     NotesFolder,
     read_agreed,
@@ -153,7 +154,8 @@ def not_kept(setup: DeviceSetup, members: Collection[DeviceId]) -> Iterator[Mess
 def resume_folders(
     store: Connection, former: Connection, device: DeviceId
 ) -> list[str]:
-    """Copy the baselines of waiting notes folders from the previous device's store.
+    """Copy the baselines of waiting notes folders from the previous device's store, and
+    what it knows of the notes that it moved to other spaces.
 
     Call it in a transaction, after all changes are carried over. Returns the paths of
     the folders that were resumed.
@@ -170,6 +172,8 @@ def resume_folders(
         kept = replace(folder, is_paused=is_paused, is_joining=was.is_joining)
         write_notes_folder(store, kept, number)
         resumed += [] if is_paused else [folder.path]
+    erased = read_erased(store)
+    copy_departures(former, store, 0 if erased is None else erased.time_ms)
     write_waiting_folders(store, {m: e for m, e in waiting.items() if m not in own})
     return resumed
 

@@ -422,7 +422,7 @@ class Model:
         found = Found(files, self._shared_folders)
         is_in_both = len({None if found.owner(e) else e.top for e in files}) > 1
         is_moved = any(each.changes("top") for each in history.edits)
-        is_steady = self.unsteady.isdisjoint(each.top for each in history.versions)
+        is_steady = self.unsteady & {each.top for each in files} <= self._shared_folders
         is_one = not (history.copies_kept or history.is_name_contested)
         return found.has_copies and is_in_both and is_moved and is_steady and is_one
 
