@@ -1,6 +1,7 @@
 """Updates, renames and deletes nodes, so that they match their files."""
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
+from contextlib import nullcontext
 from typing import Final
 
 from msgspec.structs import replace
@@ -14,6 +15,7 @@ from daemon.notes.folders.baseline import Baseline
 from daemon.notes.folders.disk.errors import BlockedFileError
 from daemon.notes.folders.graph.file_contents import ReadNote
 from daemon.notes.folders.graph.folder_graph import FolderGraph
+from daemon.notes.folders.in_owner import in_groups
 from daemon.notes.folders.kinds.handler import (
     Handlers,
     IncomingFile,
@@ -33,6 +35,8 @@ from daemon.notes.folders.transfers import TransferPendingError
 from fractality_client.messages import message_of
 
 _OTHER: Final = "its note has another file; rename this one to keep both"
+_MOVED: Final = 250
+"""The number of files of a renamed folder that share a commit."""
 
 
 class GraphChanges:
@@ -103,8 +107,10 @@ class GraphChanges:
         found = ((each.node, files[each.path]) for each in actions)
         guessed = [key for key, e in found if e and e.digest != entries[key].digest]
         self._graph.intake.stale_saves.rule_out(guessed)
+        left = set[str]()
         for each in actions:
             entry = entries[each.node]
+            left |= {entry.item, entry.path}
             item = each.item or (self._nodes.get(each.node) or entry).item
             file = files[each.path]
             mark = file.mark if file and file.digest == entry.digest else UNMARKED
@@ -114,7 +120,15 @@ class GraphChanges:
             then.nodes.add(each.node)
         if followed := [entries[each.node] for each in actions if each.item]:
             with_folder = {each.node for each in actions if each.with_folder}
-            self._graph.rename(followed, self._nodes, with_folder)
+            # Parts let other devices begin early. But if files take each other's paths,
+            # a crash between two parts would leave two entries with one path.
+            taken = {at for each in followed for at in (each.item, each.path)}
+            is_plain = len(with_folder) == len(followed) and taken.isdisjoint(left)
+            parts = [*in_groups(followed, _MOVED)] if is_plain else [followed]
+            intake = self._graph.intake
+            with intake.deferring_links() if len(parts) > 1 else nullcontext():
+                for part in parts:
+                    self._graph.rename(part, self._nodes, with_folder)
 
     def pair(
         self, given: Sequence[GiveItem], renamed: Sequence[NodeRenamed], then: Followup

@@ -2,6 +2,7 @@
 
 from collections.abc import Generator, Iterable, Iterator, Sequence
 from contextlib import nullcontext
+from posixpath import basename
 from typing import Final
 
 from crdt.errors import InvalidError
@@ -39,7 +40,15 @@ class NoteHandler:
         self._room = _HELD_BYTES
 
     def read(self, path: str, mark: FileMark) -> FileNow:
-        """Return the digest of a note."""
+        """Return the digest of a note. One that only moved with its folder is known."""
+        entry = self._baseline.by_inode.get(mark.inode) if mark.inode else None
+        if (
+            entry is not None
+            and entry.file.proves(mark)
+            and entry.path != path
+            and basename(entry.path) == basename(path)
+        ):
+            return FileNow(mark, entry.digest)
         mark, content = self._read(path)
         if len(content) <= min(self._room, _SMALL_BYTES):
             self._held[path] = mark, content

@@ -152,7 +152,7 @@ class FolderScanner(SettlingFiles):
         the same file, renamed to a new name or over another file.
         """
         now_ms, taken = self._awake_ms(), dict[str, FileNow | None]()
-        by_kind = defaultdict[SyncKind, list[str]](list)
+        by_kind, self._held_back = defaultdict[SyncKind, list[str]](list), {}
         for path in self.seen:
             by_kind[kind_at(path)].append(path)
         for kind, handler in self._handlers.items():
@@ -202,9 +202,10 @@ class FolderScanner(SettlingFiles):
             for path in gone
             if is_coming and path in known and self._may_move(path, now_ms)
         }
-        if is_leaving or moving:
-            ready = [path for path in gone if path not in moving]
-        return [path for path in ready if self._inode(path) not in displaced]
+        free = [e for e in gone if e not in moving] if is_leaving or moving else ready
+        free = [path for path in free if self._inode(path) not in displaced]
+        self._held_back |= {path: self.seen[path] for path in {*ready} - {*free}}
+        return free
 
     def _read(
         self, paths: Iterable[str], handler: FileHandler

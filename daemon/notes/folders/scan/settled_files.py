@@ -51,6 +51,8 @@ class SettlingFiles:
         self._awake_ms = awake_ms
         self.seen: dict[str, SeenFile | None] = {}
         """The pending files; None for one that was not checked yet."""
+        self._held_back: dict[str, SeenFile | None] = {}
+        """The settled files that last had to wait for unsettled ones."""
         self._readings: dict[str, _Reading] = {}
 
     def hurry(self) -> None:
@@ -106,9 +108,10 @@ class SettlingFiles:
         waits = [
             SETTLED_MS if seen is None else self._due_ms(path, seen) - now_ms
             for path, seen in self.seen.items()
+            if seen is None or seen is not self._held_back.get(path)
         ]
-        # One that is overdue waits for another file.
-        return min((ms if ms > 0 else SETTLED_MS for ms in waits), default=None)
+        soon = SETTLED_MS if self.seen else None
+        return min((ms if ms > 0 else SETTLED_MS for ms in waits), default=soon)
 
     def _due_ms(self, path: str, seen: SeenFile) -> int:
         mark, agreed = seen.mark, self._agreed_mark(path)

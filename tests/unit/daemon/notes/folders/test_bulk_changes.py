@@ -2,6 +2,7 @@
 
 import errno
 import os
+from contextlib import suppress
 
 import pytest
 
@@ -11,11 +12,14 @@ from crdt.graph.commands import PutEdge
 from crdt.store.store_files import commit_number
 from daemon.formats.markdown import links
 from daemon.formats.markdown.parse_cache import ParseCache
+from daemon.notes.folders.apply import to_graph
+from daemon.notes.folders.graph.folder_graph import FolderGraph
 from daemon.notes.folders.notes_disk import NotesDisk
 from daemon.notes.folders.notes_folders import changed_keys
 from daemon.notes.imports import changed_notes
 from fractality_client import platform
-from tests.support.replicas.mirrored import exchange
+from tests.support.replicas.exchanging import give
+from tests.support.replicas.mirrored import KilledError, exchange
 from tests.support.work import lines_run
 
 NOTES = 30
@@ -79,6 +83,58 @@ def test_moved_notes_are_not_parsed_and_names_are_not_read_again(two, monkeypatc
     assert [*phone.read()] == sorted(f"b/Note {each}.md" for each in range(NOTES))
     assert not parsed
     assert not readings
+
+
+def test_a_renamed_folder_is_sent_in_parts(two, monkeypatch):
+    """The other device moves files before the last part is committed. No file is read,
+    nobody is asked about a deletion, and no link gets a placeholder on the sender.
+    """
+    monkeypatch.setattr(to_graph, "_MOVED", NOTES // 3 + 1)
+    laptop, phone = two
+    write_all(laptop, "old")
+    exchange(*two)
+    keys, rename, moved = laptop.texts().keys(), FolderGraph.rename, []
+
+    def send(graph, *arguments):
+        rename(graph, *arguments)
+        give(laptop.device, phone.device)
+        phone.settle()
+        moved.append(sum(path.startswith("b/") for path in phone.read()))
+
+    monkeypatch.setattr(FolderGraph, "rename", send)
+    reads = spy(monkeypatch, NotesDisk, "read")
+    (laptop.folder / "a").rename(laptop.folder / "b")
+    laptop.settle()
+
+    assert 0 < moved[0] < moved[1] < moved[2] == NOTES
+    assert not reads
+    exchange(*two)
+    assert phone.read() == laptop.read()
+    assert laptop.texts().keys() == phone.texts().keys() == keys
+
+
+@pytest.mark.parametrize("ticks", range(0, 60, 3))
+def test_a_kill_between_the_parts_of_a_rename_changes_no_note(two, monkeypatch, ticks):
+    """The next start finds the rest of the rename, and relative links keep working."""
+    monkeypatch.setattr(to_graph, "_MOVED", 2)
+    laptop, phone = two
+    texts = {f"{n}.md": f"[next](./{(n + 1) % 6}.md)\n" for n in range(6)}
+    for name, content in texts.items():
+        laptop.write(f"a/{name}", content)
+    exchange(*two)
+    (laptop.folder / "a").rename(laptop.folder / "b")
+    laptop.ticks = ticks
+    with suppress(KilledError):
+        laptop.settle()
+    give(laptop.device, phone.device)
+    phone.settle()
+    laptop.begin()
+    exchange(*two)
+
+    for one in two:
+        assert one.read() == {f"b/{name}": each for name, each in texts.items()}
+        links = {key: one.linked(key) for key in one.texts()}
+        assert links == {f"a/{n}": {f"a/{(n + 1) % 6}"} for n in range(6)}
 
 
 def test_the_relative_links_of_a_moved_note_follow_its_folder(two):
