@@ -452,7 +452,9 @@ class FolderCycle:
 
         vault = self._vault()
         verdicts = self._match(files, vault)
-        if self._take_late_saves(files, keys, verdicts):
+        if self._awaits_renames(files, keys, verdicts) or self._take_late_saves(
+            files, keys, verdicts
+        ):
             return True
         known = self._known(files, keys, verdicts, vault)
         self.is_outside |= self._deps.is_outside()  # that may be why it is read-only
@@ -524,6 +526,15 @@ class FolderCycle:
         is_ignored = self._disk.is_ignored
         synced = {at: e for at, e in files.items() if e or not is_ignored(at)}
         return match(self._baseline, synced, vault)
+
+    def _awaits_renames(
+        self, files: Scanned, keys: set[NodeKey], verdicts: Verdicts
+    ) -> bool:
+        """Postpone a round if its replaced files have new paths that are unread."""
+        inodes = verdicts.replaced
+        if is_early := bool(inodes) and self._files.finds_renamed(inodes, files):
+            self._postpone(files, keys)
+        return is_early
 
     def _take_late_saves(
         self, files: Scanned, keys: set[NodeKey], verdicts: Verdicts

@@ -42,6 +42,8 @@ from daemon.notes.imports.renames import (
 _NEIGHBOURS: Final = 16
 """The number of nearby notes that are searched for the lines of a template."""
 _COMPARED: Final = 100
+_BY_HAND: Final = 3
+"""If more files than this are replaced at once, a program has edited them."""
 
 type _Chain = dict[NodeKey, str]
 """Notes by the paths that they took from each other, in order."""
@@ -73,6 +75,8 @@ class _Matcher:
                 self._changed[path] = file
         self._renamed: dict[NodeKey, str] = {}
         self._crossed: dict[NodeKey, Destination] = {}
+        self._replaced: list[BaselineEntry] = []
+        """The notes whose paths have other files with unlike texts."""
 
     def verdicts(self) -> Verdicts:
         files = self._new | self._changed
@@ -82,7 +86,8 @@ class _Matcher:
         taken = {*found.renamed.values()}
         rest = {path: file for path, file in files.items() if path not in taken}
         saves = [*late_saves(self._baseline, rest, self._vault)]
-        return replace(found, late_saves=saves)
+        lost = {e.file.inode for e in self._replaced if e.node not in found.renamed}
+        return replace(found, late_saves=saves, replaced=lost - {0})
 
     def _moved(self) -> Verdicts:
         inodes = {e.mark.inode for e in (*self._new.values(), *self._changed.values())}
@@ -120,7 +125,8 @@ class _Matcher:
         replaced = [
             e for e in changed if self._changed[e.path].mark.inode != e.file.inode
         ]
-        compared = changed if new else replaced if self._vault.has_others else []
+        may_be_moved = self._vault.has_others or len(replaced) <= _BY_HAND
+        compared = changed if new else replaced if may_be_moved else []
         before, template = self._own_texts(compared)
         now = self._vault.contents(each.path for each in compared)
         unlike = {
@@ -129,7 +135,8 @@ class _Matcher:
             if each.path in now
             if not BY_LINES.holds(before[each.node], _own(now[each.path], template))
         }
-        self._cross_by_stat([each for each in replaced if each.node in unlike])
+        self._replaced = [each for each in replaced if each.node in unlike]
+        self._cross_by_stat(self._replaced)
         if self._crossed:
             return Verdicts(crossed=self._crossed, are_displaced=True)
         found = unlike and _similar(unlike, template, self._vault.contents(new))

@@ -1,6 +1,6 @@
 """The inputs of a plan: the baseline, and the current state of files and nodes."""
 
-from collections.abc import Callable, Container, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Container, Iterable, Mapping, Sequence
 from enum import Enum, auto
 
 import msgspec
@@ -127,6 +127,8 @@ class Verdicts(msgspec.Struct, frozen=True):
     removed_elsewhere: Container[NodeKey] = ()
     """Notes whose files went to another space, whose sync has deleted them."""
     late_saves: Sequence[LateSave] = ()
+    replaced: Collection[int] = ()
+    """The inodes of notes that were not found, and whose paths have unlike files."""
     are_displaced: bool = False
     """Whether unlike files have their paths. Those are matched in the next round."""
 

@@ -13,7 +13,7 @@ Invariants:
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Collection, Iterable, Mapping
 from contextlib import suppress
 from posixpath import basename
 from typing import Final
@@ -173,7 +173,9 @@ class FolderScanner(SettlingFiles):
         ready: list[str] = []
         displaced = set[int]()
         """The inodes of known files that were replaced by files still being written."""
-        is_leaving = is_coming = False
+        coming = set[int]()
+        """The inodes of the files that have not settled."""
+        is_leaving = False
         for path in paths:
             seen = self.seen[path]
             mark, is_settled = self.look(path, now_ms)
@@ -190,13 +192,13 @@ class FolderScanner(SettlingFiles):
             elif mark is None:
                 is_leaving = True
             else:
-                is_coming = True
+                coming.add(mark.inode)
                 agreed = self._agreed_mark(path)
                 if agreed is not None and agreed.inode != mark.inode:
                     displaced.add(agreed.inode)
         gone = [path for path in ready if self._inode(path) is None]
         # A settled file that has to wait may still be the new name of one that is gone.
-        is_coming = is_coming or (is_leaving and len(gone) < len(ready))
+        is_coming = bool(coming) or (is_leaving and len(gone) < len(ready))
         moving = {
             path
             for path in gone
@@ -204,8 +206,28 @@ class FolderScanner(SettlingFiles):
         }
         free = [e for e in gone if e not in moving] if is_leaving or moving else ready
         free = [path for path in free if self._inode(path) not in displaced]
+        free = [e for e in free if not (coming and self._is_among(e, coming, now_ms))]
         self._held_back |= {path: self.seen[path] for path in {*ready} - {*free}}
         return free
+
+    def _is_among(self, path: str, inodes: set[int], now_ms: int) -> bool:
+        """Whether a path's known file was just renamed to one of some `inodes`."""
+        agreed = self._agreed_mark(path)
+        is_renamed = agreed is not None and agreed.inode != 0 and agreed.inode in inodes
+        return is_renamed and self._may_move(path, now_ms)
+
+    def finds_renamed(self, inodes: Collection[int], files: Scanned) -> bool:
+        """Queue the new paths that have the `inodes` of replaced `files`; return if
+        there are any. The notification of such a rename may arrive later.
+        """
+        new = [
+            path
+            for path, mark in self._disk.scan(self.is_wanted).items()
+            if mark.inode in inodes and path not in self._baseline.paths
+            if not (path in files or path in self or path in self.left_out)
+        ]
+        self.add(new)
+        return bool(new)
 
     def _read(
         self, paths: Iterable[str], handler: FileHandler

@@ -46,6 +46,25 @@ def test_notes_that_pass_on_their_names_stay_the_notes_that_they_were(
     assert laptop.read() == notes == phone.read()
 
 
+def test_a_new_note_at_a_renamed_one_s_path_waits_for_the_rename(
+    two: tuple[Mirrored, Mirrored],
+) -> None:
+    """The system may report the new name only after the old one has been read."""
+    laptop, phone = two
+    laptop.write("tea.md", "Green.\n")
+    exchange(*two)
+
+    rename(laptop, "tea.md", "old.md")
+    (laptop.folder / "tea.md").write_text("Black.\n")
+    laptop.cycle.files_reported(["tea.md"])
+    wait_shortly(laptop)
+    phone.write("tea.md", "Green.\nWarm.\n")
+    exchange(*two)
+
+    notes = {"old.md": "Green.\nWarm.\n", "tea.md": "Black.\n"}
+    assert laptop.read() == notes == phone.read()
+
+
 def test_a_renamed_file_in_the_way_of_another_note_stays_the_note_that_it_was(
     two: tuple[Mirrored, Mirrored],
 ) -> None:
