@@ -130,7 +130,7 @@ def test_a_note_that_is_dragged_out_while_a_member_types_stops_being_shared(brow
 
 
 def test_a_folder_is_unshared_after_a_question(browser):
-    """Its files become personal notes."""
+    """Its files become personal notes. Nothing is claimed of devices that are off."""
     with household() as house:
         ada = house.first("ada")
         save(ada, {"family/Roof.md": "roof\n"})
@@ -146,6 +146,7 @@ def test_a_folder_is_unshared_after_a_question(browser):
 
             dialog.get_by_role("button", name="Stop sharing").click()
 
+            expect(page.get_by_text("shares it until it syncs")).to_be_visible()
             wait_until(lambda: personal_items(ada) == {"family/Roof.md"})
             expect(page.get_by_role("button", name="Stop sharing")).to_have_count(0)
 
