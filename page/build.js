@@ -73,7 +73,7 @@ const workers = {
 
 /**
  * Makes `import LANGUAGES from "languages:"` the list of the tables in `src/texts`, such as `de.ts`.
- * `"languages:guest"` lists only their texts for guests.
+ * `"languages:guest"` lists only their texts for guests, and `"languages:phone"` has those of the phone app.
  * esbuild splits by files, so each export of a table gets a copy of the file, of which it keeps only that.
  * @type {esbuild.Plugin}
  */
@@ -82,8 +82,12 @@ const languages = {
   setup(build) {
     const resolveDir = join(HERE, "src", "texts");
     build.onResolve({ filter: /^languages:/ }, ({ path }) => ({ path: path.slice("languages:".length) || "all", namespace: "languages" }));
-    build.onLoad({ filter: /^(all|guest)$/, namespace: "languages" }, async ({ path }) => {
+    build.onLoad({ filter: /^(all|guest|phone)$/, namespace: "languages" }, async ({ path }) => {
       const names = (await readdir(resolveDir)).flatMap((file) => /^([a-z]{2})\.ts$/.exec(file)?.[1] ?? []);
+      if (path === "phone") {
+        const imports = names.map((name) => `import ${name} from "languages:${name}-phone";`);
+        return { contents: `${imports.join("")} export default { ${names} };`, watchDirs: [resolveDir] };
+      }
       const entries = names.map((name) => {
         if (path === "guest") {
           return `${name}: () => import("languages:${name}-guest")`;

@@ -35,6 +35,15 @@ class Phone(Confidential, frozen=True, array_like=True):
         return device_id(self.key)[:8].hex()
 
 
+class OutboxOutcomes(msgspec.Struct, frozen=True):
+    """What became of the entries without content in an outbox, by their numbers."""
+
+    skipped: list[int] = []
+    """Those that no longer fitted the graph, as far as the phone may not know it."""
+    steps: dict[int, int] = {}
+    """The undo steps of the latest ones; 0 for one that changed nothing."""
+
+
 def read_phones(connection: apsw.Connection) -> list[Phone]:
     query = "SELECT value FROM setting WHERE name = 'phones'"
     row = connection.execute(query).fetchone()
@@ -66,6 +75,24 @@ def write_taken(connection: apsw.Connection, phone: Phone, number: int) -> None:
 
 def _taken(phone: Phone) -> str:
     return f"phone outbox {phone.outbox.hex()}"
+
+
+def read_outcomes(connection: apsw.Connection, phone: Phone) -> OutboxOutcomes:
+    query = "SELECT value FROM setting WHERE name = ?"
+    row = connection.execute(query, (f"{_taken(phone)} outcomes",)).fetchone()
+    if row is None:
+        return OutboxOutcomes()
+    return msgspec.msgpack.decode(row[0], type=OutboxOutcomes)
+
+
+def write_outcomes(
+    connection: apsw.Connection, phone: Phone, outcomes: OutboxOutcomes
+) -> None:
+    """Replace the outcomes of a phone's outbox, in the caller's transaction."""
+    connection.execute(
+        "INSERT OR REPLACE INTO setting (name, value) VALUES (?, ?)",
+        (f"{_taken(phone)} outcomes", msgspec.msgpack.encode(outcomes)),
+    )
 
 
 def read_erasure_tag(connection: apsw.Connection) -> int:

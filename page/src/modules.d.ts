@@ -43,3 +43,10 @@ declare module "languages:guest" {
   const languages: Partial<Record<string, Load>> & { en: Load };
   export default languages;
 }
+
+/** The texts of the phone app, in each language. */
+declare module "languages:phone" {
+  type Table = import("./texts/en.ts").PhoneTexts;
+  const languages: Partial<Record<string, Table>> & { en: Table };
+  export default languages;
+}

@@ -6,19 +6,20 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import Locator, expect, sync_playwright
+from playwright.sync_api import Locator, Page, expect, sync_playwright
 
 from tests.networks.lab import Lab
 from tests.networks.phones import Phone, PhoneHome, phone_home
 from tests.networks.test_phones import photo
-from tests.page.mind_maps import store
+from tests.page.mind_maps import edit, outline_of, store, stored, topic
 from tests.support.daemons.browser import (
     box_of,
     keep_picture,
     open_address,
+    open_panel,
     wait_until_idle,
 )
-from tests.support.daemons.daemons import wait_until
+from tests.support.daemons.daemons import node_path, wait_until
 
 pytestmark = pytest.mark.quick_row
 
@@ -74,9 +75,8 @@ def browse(phone: Phone) -> None:
     phone.read("Pack").get_by_role("link", name="summer").click()
     expect(page.locator(".tree-tagged a")).to_have_text(["Tent", "Trip"])
     keep_picture(page, "offline-tag")
-    for screen in ("trash", "graph"):
-        open_address(page, f"{phone.app}#/{screen}")
-        expect(page.get_by_text("This needs your computer")).to_be_visible()
+    open_address(page, f"{phone.app}#/graph")
+    expect(page.get_by_text("This needs your computer")).to_be_visible()
     phone.read("Pack").get_by_role("link", name="Tent").click()
     expect(page.locator(".space-line strong")).to_have_text("family")
     keep_picture(page, "offline-link")
@@ -186,7 +186,9 @@ def sync_after_an_edit(home: PhoneHome, phone: Phone, vault: Path) -> None:
     (vault / "Yard/Axe.md").write_text("Sharp, and oiled.\n")
     home.desk.start()
     wait_until(lambda: "oiled" in home.text("Yard/Axe"))
-    expect(phone.open().get_by_text("“Axe” was not deleted")).to_be_visible()
+    phone.open().get_by_role("link", name="has not applied all").click()
+    expect(phone.page.get_by_text("“Axe” was not deleted")).to_be_visible()
+    phone.page.get_by_role("button", name="Close").click()
     phone.wait_until_it_says("Everything you wrote here is synced to your computer.")
 
 
@@ -237,17 +239,165 @@ def test_a_phone_pairs_again_with_an_edit_of_a_moved_note(home: PhoneHome) -> No
     assert "Slate" not in (vault / "family/Roof.md").read_text()
 
 
-def test_a_mind_map_of_nodes_takes_no_edit_that_would_be_lost(home: PhoneHome) -> None:
-    """The outbox cannot keep one. With the computer, the map can be edited again."""
-    store(home.desk.api, "plan", "Plan\n  Roof\n")
-    phone = home.paired_phone()
-    open_address(phone.page, f"{phone.app}#/mind-map/plan")
-    adding = phone.page.get_by_role("button", name="Add child")
-    expect(adding).to_be_visible()
+def mark(phone: Phone, screen: str, *names: str, then: str) -> Page:
+    """Select notes in a list, and press a button of the selection."""
+    page = phone.page
+    open_address(page, f"{phone.app}#/{screen}")
+    for name in names:
+        page.get_by_role("checkbox", name=name).check()
+    page.get_by_role("toolbar").get_by_role("button", name=then).click()
+    return page
 
+
+def delete_folder(phone: Phone, name: str, question: str) -> None:
+    page = phone.page
+    sidebar_of(phone).get_by_role("button", name=name).first.click(button="right")
+    page.get_by_role("menuitem", name="Delete").click()
+    expect(page.get_by_role("dialog")).to_contain_text(question)
+    keep_picture(page, "offline-folder")
+    page.get_by_role("dialog").get_by_role("button", name="Delete").click()
+    expect(sidebar_of(phone).get_by_role("button", name=name)).to_have_count(0)
+
+
+def tidy(phone: Phone) -> None:
+    """Delete two folders and undo the first; merge two notes, and tag two."""
+    delete_folder(phone, "Yard", "4")
+    phone.page.get_by_role("button", name="Undo").click()
+    sidebar_of(phone).get_by_role("button", name="Yard").first.click()
+    delete_folder(phone, "Shed", "2")
+    page = mark(phone, "alive/time", "Axe", "Saw", then="Merge")
+    page.get_by_role("dialog").get_by_text("Axe").click()
+    expect(page.get_by_text("2 notes merged.")).to_be_visible()
+    mark(phone, "alive/time", "Axe", "Trip", then="Tag")
+    page.get_by_label("Tag name").fill("camp")
+    page.keyboard.press("Enter")
+    expect(page.get_by_text("2 notes tagged.")).to_be_visible()
+
+
+def test_notes_are_tidied_without_the_computer(home: PhoneHome) -> None:
+    """Tags, a merge, a folder's deletion and restores outlast a restart and arrive."""
+    desk, vault = home.desk, vault_of(home)
+    (vault / "Yard/Shed/plan.txt").write_text("An attachment")
+    note = {"folder": "vault", "name": "Old list", "body": "Salt\n"}
+    old = desk.api.request("POST", "/v1/tree/notes", note).document["key"]
+    desk.api.request("DELETE", node_path(old))
+    wait_until(lambda: desk.api.get("/v1/nodes", type="file")["items"])
+    phone = home.paired_phone()
+    phone.wait_stored("notes", lambda notes: str(notes).count("'textOf'") == 5)
+    desk.stop()
+
+    tidy(phone)
+    phone.kill()
+
+    page = phone.open()
+    mark(phone, "trash", "Old list", then="Restore")
+    expect(page.get_by_role("main")).to_contain_text("Only your computer can erase")
+    expect(page.get_by_role("link", name="Old list")).to_have_count(0)
+    keep_picture(page, "offline-trash")
+    page.get_by_role("link", name="Roof").click()
+    expect(page.get_by_text("Tiles.")).to_be_visible()
+    page.get_by_role("button", name="Restore").click()
+    expect(text_in(phone)).to_contain_text("Tiles.")
+    open_address(page, f"{phone.app}#/tag/camp")
+    expect(page.locator(".tree-tagged a")).to_have_text(["Axe", "Trip"])
+    phone.read("Rusty").click()
+    page.keyboard.press("Control+End")
+    page.keyboard.type("Oil both.")
+    phone.wait_stored("outbox", lambda entries: "Oil both." in str(entries))
+    phone.kill()
+    desk.start()
+    phone.open()
+
+    phone.wait_until_it_says("Everything you wrote here is synced to your computer.")
+    assert home.text("Yard/Axe") == "Sharp.\n\nSaw\n\nRusty.\nOil both."
+    assert home.text(old) == "Salt\n"
+    tagged = desk.api.get("/v1/edges", to="tag:camp")["items"]
+    assert {each["from"] for each in tagged} == {"Yard/Axe", "Trip"}
+    files = {"Axe.md", "Roof.md"}
+    wait_until(lambda: {each.name for each in vault.glob("Yard/**/*.*")} == files)
+
+
+def test_links_and_tasks_change_without_the_computer(home: PhoneHome) -> None:
+    """The screens show each change at once, and the computer has it later."""
+    api = home.desk.api
+    home.write("jobs", "Jobs", "- [ ] Sow\n")
+    home.write("due", "Due", "```query\ntask-todo:Sow\n```\n")
+    for key in ("Seeds", "Spade"):
+        api.put_node(key)
+    api.put_edge("jobs", "Spade", type="related")
+    phone = home.paired_phone()
+    page = phone.page
+    phone.wait_stored("notes", lambda notes: str(notes).count("'textOf'") == 4)
+
+    def links() -> Locator:
+        open_address(page, f"{phone.app}#/thought/jobs")
+        return open_panel(page, "Related").locator(".thought-link .said")
+
+    expect(links()).to_have_text(["Spade"])
+    open_address(page, f"{phone.app}#/thought/due")
+    expect(task := page.get_by_role("checkbox", name="Sow")).to_be_visible()
+    phone.wait_stored("answers", lambda answers: "/v1/tasks" in str(answers))
     home.desk.stop()
 
-    expect(phone.page.get_by_text("when your computer is connected")).to_be_visible()
-    expect(adding).to_have_count(0)
+    task.check()
+    mark(phone, "alive/time", "Seeds", then="Move…")
+    page.get_by_role("dialog").get_by_text("Jobs").click()
+    expect(page.get_by_text("Note moved.")).to_be_visible()
+    expect(shown := links()).to_have_text(["Spade", "Seeds"])
+    page.locator(".thought-link").first.get_by_role("button").click()
+    expect(shown).to_have_text(["Seeds"])
+    keep_picture(page, "offline-links")
+    phone.kill()
     home.desk.start()
-    expect(adding).to_be_visible()
+    phone.open()
+
+    phone.wait_until_it_says("Everything you wrote here is synced to your computer.")
+    edges = home.desk.api.get("/v1/edges", **{"from": "jobs"})["items"]
+    assert [(each["type"], each["to"]) for each in edges] == [("child", "Seeds")]
+    assert home.text("jobs") == "- [x] Sow\n"
+
+
+def add_topic(page: Page, parent: str, label: str) -> None:
+    topic(page, parent).click()
+    page.get_by_role("button", name="Add child").click()
+    page.keyboard.type(label)
+    page.keyboard.press("Enter")
+    expect(topic(page, label)).to_be_visible()
+
+
+def test_a_mind_map_of_nodes_is_edited_without_the_computer(home: PhoneHome) -> None:
+    """It was never opened before. What was typed below a deleted topic is not lost."""
+    api = home.desk.api
+    store(api, "plan", "Plan\n  Roof\n  Door\n  Well\n")
+    phone = home.paired_phone()
+    phone.wait_stored("notes", lambda notes: str(notes).count("'child'") == 3)
+    phone.fly()
+    edit(api, "plan", {"op": "delete", "key": "plan-Well", "from": "plan"})
+    open_address(page := phone.page, f"{phone.app}#/mind-map/plan")
+
+    for parent, label in (("Roof", "Tiles"), ("Well", "Bucket"), ("Roof", "Slip")):
+        add_topic(page, parent, label)
+    page.get_by_role("button", name="Undo").click()
+    expect(topic(page, "Slip")).to_have_count(0)
+    topic(page, "Door").click()
+    page.keyboard.press("Delete")
+    topic(page, "Tiles").click()
+    page.keyboard.type("Slate\n")
+    phone.wait_stored("outbox", lambda entries: "Slate" in str(entries))
+    phone.kill()
+    open_address(page := phone.open(), f"{phone.app}#/mind-map/plan")
+    expect(topic(page, "Slate")).to_be_visible()
+    assert outline_of(page) == "Plan\n  Roof\n    Slate\n  Well\n    Bucket\n"
+    keep_picture(page, "offline-node-map")
+    phone.go_to(home.lab.home)
+
+    page.get_by_role("link", name="has not applied all").click()
+    phone.wait_stored("outbox", lambda entries: len(entries) == 1)
+    assert stored(api, "plan") == "Plan\n  Roof\n    Slate\n"
+    phone.kill()
+    page = phone.open()
+    phone.wait_until_it_says("A change to “Plan” conflicts")
+    keep_picture(page, "offline-skipped")
+    page.get_by_role("button", name="Move to my own notes").click()
+    phone.wait_until_it_says("Everything you wrote here is synced to your computer.")
+    expect(phone.read("Bucket")).to_contain_text("Bucket")

@@ -198,7 +198,7 @@ async def test_a_read_only_space_refuses_an_entry_and_does_not_count_it(
         entry = phone.entry("file", "mine", "Mine", b"a photo", space=space)
         assert await bring(link, entry, space) == -403
         counted = await link.request("GET", f"{OUTBOX}?space={space}")
-    assert counted.document == {"taken": 0}
+    assert counted.document == {"taken": 0, "skipped": []}
     assert not has(club, "mine")
     assert not has(daemon.api, "mine")
 

@@ -18,7 +18,6 @@ from daemon.access.phone_server.outbox import MAX_ENTRY_BYTES
 from daemon.access.phone_server.tunnel import MAX_REQUESTS
 from daemon.api.routes import ROUTES
 from tests.compat.programs import WITH_MODEL
-from tests.page.mind_maps import store
 from tests.support.daemons.daemons import (
     FAULT_IN_LOG,
     Api,
@@ -401,35 +400,6 @@ async def test_moves_and_pins_follow_what_the_desk_did(
     assert text_of(api, "Herd") == "[[Ox 1]]"
     assert [each["key"] for each in api.get("/v1/pins")["items"]] == ["Ox"]
     assert "farm/Hay" in api.get("/v1/tree/folders")["items"]
-
-
-async def test_a_deletion_spares_what_the_phone_has_not_seen(
-    api: Api, phone: ScriptedPhone, link: ScriptedLink
-) -> None:
-    """That is a text, a property, the label of a note without a file, or a topic."""
-    text = "---\nripe: [yes]\n---\nRed\n"
-    imported(
-        api, zipped({f"{x}.md": text for x in ("Fig", "Lime", "Plum")}), file="sun"
-    )
-    known = {"read": "Red\n", "before": api.get(node_path("Fig"))["metadata"]}
-    api.request("PUT", node_path("Lime", "/body"), content=b"Green\n")
-    api.request("PATCH", node_path("Plum"), {"metadata": {"sold": True}})
-    api.put_node("pear", "Pear trees")
-    store(api, "orchard", "Orchard\n  Wall\n")
-
-    await hand_in(
-        link,
-        *(phone.entry("delete", x, x, **known) for x in ("Fig", "Lime", "Plum")),
-        phone.entry("delete", "pear", "Pear"),
-        phone.entry("delete", "orchard", "Orchard", seen=1),
-    )
-
-    keys = ("Fig", "Lime", "Plum", "pear", "orchard")
-    assert [x for x in keys if api.request("GET", node_path(x)).status != 200] == [
-        "Fig"
-    ]
-    await hand_in(link, phone.entry("delete", "orchard", "Orchard", seen=2**50))
-    assert api.request("GET", node_path("orchard")).status == 404
 
 
 @pytest.mark.parametrize("kind", ["restore", "text"])

@@ -46,8 +46,19 @@ MAX_ENTRY_BYTES: Final = 33 * 1024 * 1024
 _HEAD: Final = SIGNATURE_BYTES + 4
 _SHORT_LABEL: Final = 120
 
-ArrangementKind = Literal["move", "delete", "restore", "pin", "folder"]
-"""The kinds of entry that have no content, so that the daemon may skip them."""
+ArrangementKind = Literal[
+    "move", "delete", "restore", "pin", "folder", "request", "undo"
+]
+"""The kinds of entry that the daemon may skip. The phone then keeps and shows them."""
+
+
+class KnownNode(msgspec.Struct, frozen=True):
+    """A node as the phone had it when it was deleted there."""
+
+    label: str
+    metadata: dict[str, Any] = {}
+    text: str = sha256().hexdigest()
+    """The SHA-256 of its body."""
 
 
 class OutboxEntry(msgspec.Struct, frozen=True):
@@ -67,7 +78,7 @@ class OutboxEntry(msgspec.Struct, frozen=True):
     gone to another daemon.
     """
     read: str = ""
-    """The note's text before the phone's edit or deletion: the base for a merge."""
+    """The note's text before the phone's edit: the base for a merge."""
     text: str = ""
     name: Annotated[str, msgspec.Meta(max_length=255)] = ""
     """The attached file's name, or the new name of the node's file."""
@@ -76,14 +87,20 @@ class OutboxEntry(msgspec.Struct, frozen=True):
     property: str = ""
     """The name of a property, which the phone changed from `before` to `value`."""
     before: Any = None
-    """In a `delete` entry: all properties of the note."""
     value: Any = None
     """None removes the property. In a `pin` entry: whether the note is pinned."""
     folder: str = ""
     """The folder that a note moves to, or the new path of the folder at `path`."""
     path: str = ""
-    seen: int = 0
-    """When the phone last had all changes, in milliseconds since 1970."""
+    request: str = ""
+    """The method and path of a request to the API, which has the `body`."""
+    body: str = ""
+    known: dict[str, KnownNode] = {}
+    """The nodes that the entry may move to the trash, by key."""
+    labels: dict[str, str] = {}
+    """The labels that the entry replaces, by key."""
+    undoes: int = 0
+    """The number of the entry that an `undo` entry reverts."""
     day: date | None = None
     """The day of a daily note. With its `name`, `text` is the filled template."""
     space: Annotated[str, msgspec.Meta(pattern="^[a-z2-7]{0,64}$")] = ""

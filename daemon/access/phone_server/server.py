@@ -10,7 +10,7 @@ Rules of this file:
 import asyncio
 import logging
 from collections.abc import AsyncIterator, Awaitable, Callable
-from contextlib import AsyncExitStack, asynccontextmanager
+from contextlib import AbstractAsyncContextManager, AsyncExitStack, asynccontextmanager
 from functools import partial
 from importlib import import_module
 from typing import TYPE_CHECKING, Final
@@ -46,6 +46,8 @@ from transport.relay.relay_address import RelayAddress
 from transport.waiting import wait_at_most
 
 if TYPE_CHECKING:
+    from aiohttp import ClientSession
+
     from daemon.access.phone_server.connection import PhoneConnection
     from transport.links.ice_lite import Visitor
     from transport.streams.connection import MessageSocket
@@ -105,6 +107,12 @@ class PhoneServer(MeshListener):
         async with AsyncExitStack() as parts:
             await run_with(parts, self._keep_up())
             yield
+
+    def api_for(self, phone: Phone) -> AbstractAsyncContextManager[ClientSession]:
+        """Return a client of this daemon's API that has the rights of a phone."""
+        from daemon.access.phone_server.tunnel import api_as
+
+        return api_as(self._api_port, self._phones.token(phone))
 
     def check_now(self) -> None:
         """Wake the server and its connections: phones, invitation or relays changed."""
@@ -222,7 +230,6 @@ class PhoneServer(MeshListener):
         self, seat: Phone | PhoneInvitation, socket: MessageSocket
     ) -> None:
         from daemon.access.phone_server.connection import PhoneConnection
-        from daemon.access.phone_server.tunnel import api_as
 
         connection, fresh = None, self._clocks.randomness(KEY_BYTES)
         try:
@@ -236,7 +243,7 @@ class PhoneServer(MeshListener):
             elif isinstance(seat, PhoneInvitation):
                 await self._ask(seat, connection)
             else:
-                async with api_as(self._api_port, self._phones.token(seat)) as api:
+                async with self.api_for(seat) as api:
                     standing = partial(self._standing, seat)
                     await connection.serve(standing, None if seat.is_ended else api)
         except OSError, PeerError:
@@ -300,18 +307,15 @@ class PhoneServer(MeshListener):
     ) -> None:
         await asyncio.to_thread(_load)
         from daemon.access.phone_server.relay_box import PhoneRelayBox
-        from daemon.access.phone_server.tunnel import api_as
 
-        keys, token = self._box_keys(phone.key), self._phones.token(phone)
+        keys = self._box_keys(phone.key)
         reach, steady_ms = reaching_as(self._own), self._clocks.steady_ms
         box = PhoneRelayBox(phone, address, allowance, keys, reach, steady_ms)
 
         def visit() -> Awaitable[None]:
             if phone.is_ended:
                 return box.close(self._box_keys(b""))
-            return box.attend(
-                api_as(self._api_port, token), partial(self._serve, phone)
-            )
+            return box.attend(self.api_for(phone), partial(self._serve, phone))
 
         await Visits("polling a phone's mailbox", pauses=_PAUSES).succeed(visit)
 

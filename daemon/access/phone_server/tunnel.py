@@ -5,9 +5,10 @@ chooses neither the host nor the token, and only the headers that are named here
 """
 
 import asyncio
+import json
 from collections.abc import AsyncIterator, Awaitable, Callable
 from contextlib import asynccontextmanager, suppress
-from typing import Final
+from typing import Any, Final
 
 import msgspec
 from aiohttp import ClientError, ClientSession, ClientTimeout, hdrs
@@ -29,6 +30,9 @@ MAX_REQUESTS: Final = 64
 OUTBOX: Final = "/v1/phones/outbox"
 _ASKED: Final = frozenset({"content-type", "if-match", "idempotency-key", "range"})
 _TOLD: Final = ("Content-Type", "ETag")
+_UNAVAILABLE: Final = Message(
+    "phone.outbox_unavailable", "The outbox of a phone cannot be accepted now."
+)
 type _Send = Callable[[bytes], Awaitable[None]]
 
 
@@ -55,11 +59,31 @@ async def hand_in(api: ClientSession, entry: bytes | None) -> int:
                 return int((await answer.json())["taken"])
             if answer.status in {400, 413, 422}:
                 raise MalformedError("An entry of a phone is malformed.")
-    raise ConflictError(
-        Message(
-            "phone.outbox_unavailable", "The outbox of a phone cannot be accepted now."
-        )
-    )
+    raise ConflictError(_UNAVAILABLE)
+
+
+async def replay(
+    api: ClientSession, request: str, body: str, space: str, idempotency_key: str
+) -> dict[str, Any] | None:
+    """Send a request that a phone made offline, such as "POST /v1/batch".
+
+    Return the last line of the answer, or None if the request was refused. Raises
+    `ConflictError` to retry later.
+    """
+    method, path = request.split()
+    with suppress(ClientError):
+        async with api.request(
+            method,
+            URL(f"{path}?space={space}" if space else path, encoded=True),
+            data=_whole(body.encode()),
+            headers={"Idempotency-Key": idempotency_key},
+        ) as answer:
+            if answer.status in {400, 404, 409, 413, 422}:
+                return None
+            lines = (await answer.read()).splitlines() or [b"{}"]
+            if answer.ok and (last := json.loads(lines[-1])).get("done", True):
+                return dict(last)
+    raise ConflictError(_UNAVAILABLE)
 
 
 async def offer(api: ClientSession, entry: bytes, space: str) -> None:

@@ -20,7 +20,8 @@ from crdt.errors import (
     decoder_message,
 )
 from crdt.graph.commands import AddNode, Executable, PutEdge
-from crdt.store.phones import Phone, read_erasure_tag, read_taken
+from crdt.store.database import Connection
+from crdt.store.phones import Phone, read_erasure_tag, read_outcomes, read_taken
 from daemon.access.phone_server.app_files import app_address, check_host, zipped_app
 from daemon.access.phone_server.invitation import PhoneInvitationState
 from daemon.access.phone_server.outbox import (
@@ -111,6 +112,8 @@ class OutboxDocument(msgspec.Struct, frozen=True):
     """The number of a phone's last outbox entry that is stored here, for one space."""
 
     taken: int
+    skipped: list[int]
+    """The numbers of recent entries that were not applied, or only in part."""
 
 
 class ErasureTagDocument(msgspec.Struct, frozen=True):
@@ -223,7 +226,7 @@ async def delete_phone_space(call: Call) -> web.Response:
 )
 async def get_outbox(call: Call) -> web.Response:
     """Return the number of the asking phone's last entry that is on the disk."""
-    return json_response(OutboxDocument(await _taken(call)))
+    return json_response(await _progress(call))
 
 
 @route(
@@ -249,7 +252,7 @@ async def post_outbox(call: Call) -> web.Response:
                 await take_arrangement(call, phone, entry)
             else:
                 await _take_content(call, phone, entry, file)
-    return json_response(OutboxDocument(await _taken(call)))
+    return json_response(await _progress(call))
 
 
 async def _take_content(
@@ -328,8 +331,13 @@ async def _file(call: Call, entry: OutboxEntry, file: bytes) -> AddNode:
     return AddNode(key_of_file(call, name, added.hash), name, FILE_TYPE, metadata)
 
 
-async def _taken(call: Call) -> int:
-    read = partial(read_taken, phone=_phone(call))
+async def _progress(call: Call) -> OutboxDocument:
+    phone = _phone(call)
+
+    def read(store: Connection) -> OutboxDocument:
+        skipped = read_outcomes(store, phone).skipped
+        return OutboxDocument(read_taken(store, phone), skipped)
+
     return await call.service.owner.run(lambda replica: replica.read_store(read))
 
 

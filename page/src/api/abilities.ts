@@ -6,10 +6,7 @@ import type { NodeRef } from "./space.ts";
 export interface Outbox {
   change(
     node: NodeRef & { label: string },
-    to:
-      | { read: string; text: string }
-      | { label: string }
-      | { property: string; before: unknown; value: unknown },
+    to: { read: string; text: string } | { property: string; before: unknown; value: unknown },
   ): Promise<void>;
   /** Whether the daemon lacks something that was written here; with a node, of that one. */
   isOnlyHere(node?: NodeRef): boolean;

@@ -7,7 +7,7 @@ export interface Companion {
   fetch(address: string, request: RequestInit): Promise<Response>;
   /** Says that a new thought is kept, and offers to open it. */
   tellKept(space: string | null, key: string): void;
-  words: Record<"away" | "tooLarge" | "onComputer" | "readOnlyMap", string>;
+  words: Record<"away" | "tooLarge" | "onComputer" | "erasing", string>;
   /** Stands in place of the sign-in. */
   Pairing: ComponentType;
   /** Stands in place of the settings of devices. */

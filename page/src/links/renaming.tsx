@@ -2,8 +2,7 @@
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { abilities } from "../api/abilities.ts";
-import { ask, isReachable } from "../api/client.ts";
+import { ask } from "../api/client.ts";
 import type { VaultNode, NodeRef } from "../api/space.ts";
 import { Dialog } from "../shell/dialogs.tsx";
 import { attempt } from "../shell/notice.tsx";
@@ -24,9 +23,6 @@ export function useRenaming(): [rename: (node: Named, label: string) => Promise<
     const hasFile = source && (type === "file" || fileNameOf(node) !== undefined);
     if (hasFile) {
       return renameFile({ space, key, path: `${source.name}/${source.item}` }, label);
-    }
-    if (abilities.outbox && !isReachable.value) {
-      return abilities.outbox.change(node, { label });
     }
     const body = { label, dry_run: true };
     const planned = await ask("POST /v1/nodes/{key}/relabel", { space, path: { key: node.key }, body });

@@ -2,6 +2,7 @@
 
 import { useEffect, useRef, useState } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
+import { phone } from "../api/companion.ts";
 import type { NodeDocument } from "../api/schema.ts";
 import { type VaultNode, referenceTo } from "../api/space.ts";
 import { erasing } from "../actions/erasing.ts";
@@ -49,7 +50,7 @@ export function Alive({ space, names: [name] }: ScreenProps) {
   return (
     <div class="home-screen">
       {kind === "trash" ? (
-        <Headline more={trash.more}>{isEmpty ? trash.none : trash.name}</Headline>
+        <Headline more={phone ? `${trash.more} ${phone.words.erasing}` : trash.more}>{isEmpty ? trash.none : trash.name}</Headline>
       ) : (
         <Headline>{isEmpty ? texts.home.empty : texts.home.recent}</Headline>
       )}

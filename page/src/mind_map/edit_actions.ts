@@ -116,7 +116,7 @@ export function useClipboard(editing: Editing, view: View): void {
   latest.current = view;
   useLayoutEffect(() => {
     const onEvent = (event: ClipboardEvent) => {
-      const mayEdit = canEdit(view.space) && !editing.map.isLocked;
+      const mayEdit = canEdit(view.space);
       if (!hasTreeFocus() || (!mayEdit && event.type !== "copy")) {
         return;
       }

@@ -28,8 +28,6 @@ export interface EditableMap {
   readonly lineBreak?: string;
   /** Whether its screen stores pasted files. */
   readonly takesFiles?: boolean;
-  /** Whether it takes no edits now, because nothing could keep them. */
-  readonly isLocked?: boolean;
   /** Loads the map, and follows its changes. Returns how to end this. */
   follow(): () => void;
   /** Returns null if it is refused at once. `typed` is what the person would lose by a refusal. */

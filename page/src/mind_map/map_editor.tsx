@@ -49,7 +49,7 @@ interface MapEditorProps extends Pick<TreeProps, "found" | "others"> {
 export function MapEditor(props: MapEditorProps) {
   const { node, editing, view, textOf } = props;
   const { space, tree, selected } = view;
-  const mayEdit = canEdit(space) && !editing.map.isLocked;
+  const mayEdit = canEdit(space);
   const [isFinding, setFinding] = useState(false);
   const [draft, isLinking] = [editing.draft.value, editing.linkStart.value !== null];
   editing.view = view;

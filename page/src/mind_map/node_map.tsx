@@ -3,7 +3,6 @@
 import { useLayoutEffect, useMemo, useState } from "preact/hooks";
 import { abilities } from "../api/abilities.ts";
 import { send } from "../api/client.ts";
-import { phone } from "../api/companion.ts";
 import type { MindMapDocument } from "../api/schema.ts";
 import { located } from "../api/space.ts";
 import { canEdit } from "../api/spaces.ts";
@@ -70,7 +69,6 @@ export function NodeMap({ node, otherKind, first, onConverted }: NodeMapProps) {
         otherKind,
       ]}
     >
-      {map.isLocked && <p class="mind-map-remark">{phone?.words.readOnlyMap}</p>}
       {is_truncated && <p class="mind-map-remark">{words.truncated(tree.topics.size)}</p>}
       {isConverting && (
         <Conversion of={node} onDone={onConverted} onClose={() => setConverting(false)} />

@@ -1,8 +1,7 @@
 // A mind map of nodes. Edits show at once, and are stored in the background.
 
 import { batch, computed, type Signal, signal } from "@preact/signals";
-import { abilities } from "../api/abilities.ts";
-import { type Answer, ask, isReachable, Problem } from "../api/client.ts";
+import { type Answer, ask, Problem } from "../api/client.ts";
 import type { DaemonEvent } from "../api/event_stream.ts";
 import { atEvents } from "../api/events.ts";
 import { paced } from "../api/pace.ts";
@@ -48,11 +47,6 @@ export class StoredMap implements EditableMap {
     first: MapDocument,
   ) {
     this.document = signal(first);
-  }
-
-  /** A phone's outbox has no entry for these edits, and its app can be closed at any time. */
-  get isLocked(): boolean {
-    return abilities.canWorkOffline && !isReachable.value;
   }
 
   follow(): () => void {

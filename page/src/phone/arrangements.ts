@@ -1,49 +1,46 @@
-// Puts moves, deletions and pins into the outbox while there is no daemon, and answers as that would.
+// Puts a request into the outbox while there is no daemon, and answers as that would.
 
+import { sha256 } from "@noble/hashes/sha2.js";
+import { bytesToHex } from "@noble/hashes/utils.js";
 import { isWithin, lastPart, parentOf } from "../actions/paths.ts";
 import { Problem } from "../api/client.ts";
 import type { MoveContent, NewNote, TreeDeletion } from "../api/schema.ts";
 import type { SpaceId } from "../api/space.ts";
 import { sharedFolders } from "../api/spaces.ts";
 import { fileNameOf } from "../shell/reading.ts";
-import { FOLDERS, keptAt, PINS } from "./kept.ts";
+import { texts } from "../texts/texts.ts";
+import { FOLDERS, PINS } from "./kept.ts";
 import { newKey } from "./new_keys.ts";
-import { shownFolders, shownNotes } from "./offline.ts";
+import { shownFolders, withWaiting } from "./offline.ts";
 import { add, type NewEntry } from "./outbox.ts";
-import type { Note } from "./storage.ts";
+import { utf8 } from "./sealing.ts";
+import type { Entry, Note } from "./storage.ts";
+import { BATCH, changesIn, edgesIn, mapOf, withTopics } from "./stored_graph.ts";
 import { pathOf } from "./stored_tree.ts";
 import { words } from "./texts.ts";
+import { addStep, type Undoable } from "./undoing.ts";
 import { broken } from "./wires.ts";
 
-const ARRANGING = /^\/v1\/(?:pins\/|batch$|tree\/(?:folders|notes|move|delete)$)/;
+/** Requests with entries of their own, and those that the daemon carries out as they are. */
+const QUEUED =
+  /^\/v1\/(?:pins\/|edges|batch$|daily-notes\/template$|tree\/(?:folders|notes|move|delete)$|(?:nodes|mind-maps)\/([^/]+)\/(?:relabel|edits|tasks|unlink)$)/;
 const BAD_NAME = /[\\/:*?"<>|#^[\]\p{Cc}]|^\.|\.$|^$/u;
 const MOST_NAME_BYTES = 240;
 const NOTE = /\.md$/i;
-
-/** An entry, and the one that undoes it. */
-type Undoable = [NewEntry, NewEntry];
-
-/** The entries that undo each step. Its number is negative, unlike those of the daemon. */
-const undoing: NewEntry[][] = [];
-let isUndoOffered = true;
 
 /** Answers a request that has not reached the daemon. Throws a `TypeError` if only that can. */
 export async function arrangeOffline(
   space: SpaceId,
   address: string,
-  request: RequestInit,
+  { method, body: given }: RequestInit,
 ): Promise<Response> {
   const [path = "", search] = address.split("?");
-  const notes = await (ARRANGING.test(path) ? shownNotes(space) : refuse());
-  const taken = [
-    ...(await shownFolders(space)),
-    ...[...notes.values()].map(({ node }) => pathOf(node)),
-  ];
-  const tree = new StoredTree(space, notes, taken);
-  const isRemoval = request.method === "DELETE";
+  const [, named = lastPart(path)] = QUEUED.exec(path) ?? refuse();
+  const tree = new StoredTree(space, await withWaiting(space, true), await shownFolders(space));
+  const [key, text] = [decodeURIComponent(named), await new Response(given).text()];
+  const isRemoval = method === "DELETE";
   if (path.startsWith(`${PINS}/`)) {
-    const { node } = tree.note(decodeURIComponent(lastPart(path)));
-    await add(space, [{ kind: "pin", key: node.key, label: node.label, value: !isRemoval }]);
+    await add(space, [{ kind: "pin", key, label: tree.note(key).node.label, value: !isRemoval }]);
     return new Response(null, { status: 204 });
   }
   if (path === FOLDERS && isRemoval) {
@@ -51,16 +48,15 @@ export async function arrangeOffline(
     return new Response(null, { status: 204 });
   }
   if (path === "/v1/batch") {
-    const lines = (await (request.body as Blob).text()).trim().split("\n");
-    const keys = lines
-      .map((line) => JSON.parse(line))
-      .map(({ op, key }) => (op === "delete_map" ? key : refuse()));
-    await addStep(space, tree.deleting({ keys }));
-    return new Response(
-      new Blob([JSON.stringify({ done: true, applied: keys.length, failed: 0 })]),
-    );
+    await addStep(space, tree.commanding(text));
+    return new Response(new Blob([JSON.stringify({ done: true, failed: 0 })]));
   }
-  const body = JSON.parse(request.body as string);
+  const body = JSON.parse(text || "{}");
+  if (path.startsWith("/v1/edges")) {
+    const line = isRemoval ? { op: "delete_edge", id: key } : { op: "put_edge", ...body };
+    await addStep(space, tree.commanding(JSON.stringify(line)));
+    return Response.json({});
+  }
   if (path === FOLDERS) {
     await add(space, [folderEntry("", tree.claim(parentOf(body.path), lastPart(body.path)))]);
     return Response.json(body);
@@ -70,45 +66,39 @@ export async function arrangeOffline(
     await add(space, made);
     return Response.json({ key: made[0]?.key });
   }
-  const step = path === "/v1/tree/move" ? tree.moving(body) : tree.deleting(body);
-  await (body.dry_run || addStep(space, step));
-  const empty_folders = path === "/v1/tree/move" ? {} : [];
-  return Response.json({ files: step.length, texts: 0, empty_folders, former_places: {} });
-}
-
-async function addStep(space: SpaceId, step: readonly Undoable[]): Promise<void> {
-  await add(
-    space,
-    step.map(([entry]) => entry),
-  );
-  undoing.push(step.map(([, undo]) => undo).reverse());
-  isUndoOffered = step.length === 0;
-}
-
-/** Answers a request to `/v1/undo` if it is about a step of the outbox, also once there is a link. */
-export function undoAnswer(
-  space: SpaceId,
-  { method, body }: RequestInit,
-): Promise<Response> | null {
-  if (method === "GET") {
-    const answer = isUndoOffered ? null : Response.json({ step: -undoing.length, first: [] });
-    isUndoOffered = true;
-    return answer && Promise.resolve(answer);
+  if (path === "/v1/tree/move") {
+    const step = tree.moving(body);
+    await addStep(space, step);
+    return Response.json({ files: step.length, texts: 0, empty_folders: {}, former_places: {} });
   }
-  const entries = undoing[-JSON.parse(body as string).step - 1];
-  return entries ? add(space, entries).then(() => Response.json({})) : null;
+  if (path === "/v1/tree/delete") {
+    const step = tree.deleting(body);
+    await (body.dry_run || addStep(space, step));
+    const files = new Set([...(body.keys ?? []), ...tree.within(body.paths ?? [])]).size;
+    const empty_folders = files > 0 ? [] : step.flatMap(([, undo]) => undo?.folder ?? []);
+    return Response.json({ files, empty_folders });
+  }
+  const step = path.endsWith("/relabel")
+    ? tree.relabelling(key, body.label)
+    : tree.requesting(body.key ?? key, `${method} ${path}`, text);
+  const number = body.dry_run ? null : await addStep(space, [step]);
+  return Response.json({ step: number, texts: 0, text_changed: true });
 }
 
 /** Makes the entries for a request, and refuses the names that the daemon would refuse. */
 class StoredTree {
+  private readonly notes: ReadonlyMap<string, Note>;
+  private readonly paths: readonly string[];
   private readonly taken: Set<string>;
 
   constructor(
     private readonly space: SpaceId,
-    private readonly notes: ReadonlyMap<string, Note>,
-    private readonly paths: readonly string[],
+    private readonly withTrash: ReadonlyMap<string, Note>,
+    private readonly folders: readonly string[],
   ) {
-    this.taken = new Set(paths.map((each) => each.toLowerCase()));
+    this.notes = new Map([...withTrash].filter(([, { isDeleted }]) => !isDeleted));
+    this.paths = [...folders, ...[...this.notes.values()].map(({ node }) => pathOf(node))];
+    this.taken = new Set(this.paths.map((each) => each.toLowerCase()));
   }
 
   note(key: string): Note {
@@ -179,17 +169,89 @@ class StoredTree {
     return [...loose.map(ofNote), ...paths.filter(isLoose).map(ofFolder)];
   }
 
-  /** A folder may hold files that the phone does not know, so only the daemon deletes one. */
+  /** Returns the keys of the notes and files in some folders. */
+  within(folders: readonly string[]): string[] {
+    const isIn = ({ node }: Note) => folders.some((each) => isWithin(pathOf(node), each));
+    return [...this.notes.values()].filter(isIn).map(({ node }) => node.key);
+  }
+
+  /** The daemon's undo brings no empty folder back, so those have entries of their own. */
   deleting({ keys = [], paths = [] }: TreeDeletion): Undoable[] {
-    return (paths.length > 0 ? refuse() : keys).map((key) => {
-      const { node, text } = this.note(key);
-      const read = node.body ? (text ?? refuse()) : "";
-      const known = { read, before: node.metadata, seen: keptAt.value ?? 0 };
-      return [
-        { kind: "delete", key, label: node.label, ...known },
-        { kind: "restore", key, label: node.label },
-      ];
-    });
+    const ofNote = (key: string): Undoable => [
+      { kind: "delete", key, label: this.note(key).node.label, known: this.known([key]) },
+    ];
+    const ofFolder = (path: string): Undoable[] => {
+      const isEmpty = (each: string) => !this.paths.some((other) => parentOf(other) === each);
+      const empty = this.folders.filter((each) => isWithin(each, path) && isEmpty(each));
+      const removals = empty.map(
+        (each): Undoable => [folderEntry(each, ""), folderEntry("", each)],
+      );
+      const known = this.known(this.within([path.includes("/") ? path : refuse()]));
+      const rest: Undoable = [{ ...folderEntry(path, ""), kind: "delete", known }];
+      return isEmpty(path) ? removals : [...removals, rest];
+    };
+    return [...keys.map(ofNote), ...paths.flatMap(ofFolder)];
+  }
+
+  /** Describes some nodes and their topics, so that the daemon deletes nothing else. */
+  known(keys: readonly string[]): NonNullable<Entry["known"]> {
+    const described = keys
+      .flatMap((key) => withTopics(this.notes, key))
+      .map((key) => {
+        const { node, text } = this.note(key);
+        const hash = bytesToHex(sha256(utf8(node.body ? (text ?? refuse()) : "")));
+        return [key, { label: node.label, metadata: node.metadata, text: hash }];
+      });
+    return Object.fromEntries(described);
+  }
+
+  /** Returns the entries for the lines of a batch. */
+  commanding(body: string): Undoable[] {
+    const lines = changesIn({ request: BATCH, body });
+    const keys = lines.flatMap((each) => ("key" in each ? each.key : []));
+    if (lines.every(({ op }) => op === "delete_map")) {
+      return this.deleting({ keys });
+    }
+    if (lines.every(({ op }) => op === "restore_node")) {
+      return keys.map((key) => {
+        const { label, moved_to } = this.withTrash.get(key)?.node ?? refuse();
+        return moved_to ? refuse() : [{ kind: "restore", key, label }];
+      });
+    }
+    const named = lines.flatMap((each) =>
+      each.op === "delete_edge"
+        ? edgesIn(this.notes).find(({ id }) => id === each.id)?.from
+        : Object.values(each).slice(1).reverse(),
+    );
+    const key = named.find((each) => this.notes.has(each));
+    const unnamed = { key: randomKey(""), label: texts.thought.unlinked };
+    return [
+      key
+        ? this.requesting(key, BATCH, body)
+        : [{ kind: "request", ...unnamed, request: BATCH, body }],
+    ];
+  }
+
+  relabelling(key: string, label: string): Undoable {
+    return [
+      { kind: "label", key, label },
+      { kind: "label", key, label: this.note(key).node.label },
+    ];
+  }
+
+  /** Returns the entry of a request about a note, with what it replaces in the note's mind map. */
+  requesting(key: string, request: string, body: string): Undoable {
+    const topics = mapOf(this.notes, key)?.topics ?? [];
+    const changes = changesIn({ request, body });
+    const changed = (op: string) =>
+      topics.filter((topic) =>
+        changes.some((each) => each.op === op && "key" in each && each.key === topic.key),
+      );
+    const labels = Object.fromEntries(changed("rename").map(({ key, label }) => [key, label]));
+    const known = this.known(changed("delete").flatMap(({ key, is_note }) => (is_note ? [] : key)));
+    return [
+      { kind: "request", key, label: this.note(key).node.label, request, body, labels, known },
+    ];
   }
 }
 

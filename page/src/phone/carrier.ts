@@ -1,20 +1,22 @@
 // Carries the page's requests on a phone: into the outbox, over the link, or to what is kept.
 
 import type { SpaceId } from "../api/space.ts";
-import { arrangeOffline, undoAnswer } from "./arrangements.ts";
+import { arrangeOffline } from "./arrangements.ts";
 import { dailyNote } from "./daily_notes.ts";
 import { addressIn, partsOfAddress } from "./in_space.ts";
-import { READ, WAITING_FILE, keep, madeNode } from "./kept.ts";
+import { READ, WAITING_FILE, keep } from "./kept.ts";
 import { SPACES, spacesAnswer } from "./kept_spaces.ts";
 import type { Link } from "./link.ts";
 import { link, send } from "./linking.ts";
 import { noteAnswer, otherAnswer, readAnswer, shownNotes } from "./offline.ts";
 import { add, capture, fileEntry, waitingFor } from "./outbox.ts";
+import { madeNode } from "./storage.ts";
 import { words } from "./texts.ts";
+import { noteOtherChange, undoAnswer } from "./undoing.ts";
 import { broken } from "./wires.ts";
 
 const OF_NODE = /^\/v1\/nodes\/([^/?]+)([^?]*)/;
-const NOT_KEPT = /^\/v1\/(?:search|undo|conflicts|tree\?tree=(?:folder|tag)|nodes\?.*order=|nodes\/[^/]+\/(?:completions|markdown)|circles\/[^/]+\/preview)/;
+const NOT_KEPT = /^\/v1\/(?:search|undo|conflicts|trash|mind-maps\/[^/]+$|tree\?tree=(?:folder|tag)|nodes\?.*order=|nodes\/[^/]+\/(?:completions|markdown)|circles\/[^/]+\/preview)/;
 
 /** Without its database, the phone has no cache either: the request fails as it does offline. */
 export function carry(address: string, request: RequestInit): Promise<Response> {
@@ -56,7 +58,7 @@ async function answerTo(named: string, request: RequestInit): Promise<Response> 
     return undone;
   }
   if (method !== "GET") {
-    return overLink(space, address, request).catch(whenAway(() => arrangeOffline(space, address, request)));
+    return overLink(space, address, request).then((response) => (noteOtherChange(), response), whenAway(() => arrangeOffline(space, address, request)));
   }
   return key !== null && ["", "/body"].includes(part) ? readNote(space, address, request, key, part !== "") : read(space, address, request, key);
 }

@@ -4,17 +4,15 @@
 import { signal } from "@preact/signals";
 import type { IDBPTransaction } from "idb";
 import { paced } from "../api/pace.ts";
-import { parentOf } from "../actions/paths.ts";
 import type { EdgeDocument, ErasureTagDocument, NodeDocument } from "../api/schema.ts";
 import type { SpaceId } from "../api/space.ts";
 import { namesIn } from "../editor/property_values.ts";
-import { tell } from "../shell/notice.tsx";
-import { fileNameOf, nameOf } from "../shell/reading.ts";
+import { fileNameOf } from "../shell/reading.ts";
 import { addressIn, partsOfName, storedName } from "./in_space.ts";
 import type { Link } from "./link.ts";
-import { DURABLE, type Entry, type Note, type Stores, database } from "./storage.ts";
-import { arranged, isArrangement, pathOf, tagsAfter } from "./stored_tree.ts";
-import { words } from "./texts.ts";
+import { DURABLE, type Entry, type Note, type Stores, database, madeNode } from "./storage.ts";
+import { KEPT_EDGES, byOrder, requested } from "./stored_graph.ts";
+import { arranged, grouped, isArrangement, pathOf, tagsAfter } from "./stored_tree.ts";
 import { localDay, whereabouts } from "../tree/whereabouts.ts";
 
 /** Of the size, notes may take this part; the land, pictures and other answers get the rest. */
@@ -22,12 +20,15 @@ const FOR_NOTES = 0.75;
 const MOST_LISTED = 1000;
 /** More would hardly fit, with their texts. */
 const NOTES_PER_MEGABYTE = 100;
-const TAGS_PER_NOTE = 5;
+const EDGES_PER_NOTE = 5; // of each type
+const TAGGED = "tagged";
 const ALIVE = 100;
 const PREPARED_MS = 600_000;
 export const COMING_DAYS = "/v1/phones/daily-notes";
 export const FOLDERS = "/v1/tree/folders";
 export const PINS = "/v1/pins";
+export const FILES = "/v1/nodes?order=updated&type=file";
+export const TRASH = "/v1/nodes?order=updated&trash=true";
 export const UNFILED = `/v1/tree?tree=unfiled&limit=${MOST_LISTED}`;
 /** Stands for the hash of a file that was added on the phone, with the number of its entry. */
 export const WAITING_FILE = "/v1/files/waiting-";
@@ -89,7 +90,8 @@ function withKey(note: Note, key: string): Note {
 
 /** Returns the notes that an entry changes, as they are after it. */
 export function changedBy(notes: ReadonlyMap<string, Note>, entry: Entry): Note[] {
-  return isArrangement(entry) ? arranged(notes, entry) : [after(notes.get(entry.key), entry)];
+  const change = entry.kind === "request" ? requested : arranged;
+  return isArrangement(entry) ? change(notes, entry) : [after(notes.get(entry.key), entry)];
 }
 
 function after(note: Note | undefined, entry: Entry): Note {
@@ -141,16 +143,11 @@ async function keepSentFile(space: SpaceId, entry: Entry): Promise<void> {
   await keep(space, WAITING_FILE + entry.key, Response.json([...(await sentFiles(space, entry.key)), fileNode(entry)]), null);
 }
 
-export function madeNode(key: string, label: string, at: string): NodeDocument {
-  const unknown = { energy: { atp: 1 }, sync: { safe_on: 1, pending: true }, consensus: [], changed_by: null, version: 0 };
-  return { key, label, type: "thought", network: "default", metadata: {}, created_at: at, updated_at: at, body: false, ...unknown };
-}
-
 /** Notes that the daemon has an entry, so that the phone goes on showing it. */
 export async function noteTaken(entry: Entry): Promise<void> {
   const space = entry.space ?? null;
   await (entry.file && keepSentFile(space, entry).catch(() => undefined)); // a full phone keeps fewer pictures
-  const unsure = isArrangement(entry) ? { arrangedAt: Date.now() } : { textOf: "" };
+  const unsure = entry.kind === "folder" ? {} : { textOf: "" };
   for (const note of changedBy(await keptNotes(space), entry)) {
     await put(space, { ...note, ...unsure });
   }
@@ -188,15 +185,19 @@ export async function refresh(link: Link, space: SpaceId, days: number | null): 
   const last = await (await database()).get("numbers", storedName(space, "keptAt"));
   const since = days !== null && last ? `&since=${new Date(last - days * 86_400_000).toISOString()}` : "";
   const most = Math.max(MOST_LISTED, NOTES_PER_MEGABYTE * megabytes.value);
-  const [pins, alive, recent, tagged] = await Promise.all([
+  const [pins, alive, recent, files, trash, ...edges] = await Promise.all([
     list(PINS),
     list(`/v1/nodes?order=energy&written=true&limit=${ALIVE}`),
     pagesOf<NodeDocument>(link, addressIn(space, `/v1/nodes?order=updated&written=true${since}`), most),
-    pagesOf<EdgeDocument>(link, addressIn(space, "/v1/edges?type=tagged"), TAGS_PER_NOTE * most),
+    pagesOf<NodeDocument>(link, addressIn(space, FILES), most),
+    pagesOf<NodeDocument>(link, addressIn(space, TRASH), MOST_LISTED),
+    ...[TAGGED, ...KEPT_EDGES].map((type) => pagesOf<EdgeDocument>(link, addressIn(space, `/v1/edges?type=${type}`), EDGES_PER_NOTE * most)),
   ]);
   await keep(space, UNFILED, await answerOf(link, addressIn(space, UNFILED)), null);
   await keep(space, FOLDERS, await answerOf(link, addressIn(space, FOLDERS)), null);
   await keep(space, PINS, Response.json({ items: pins }), null);
+  await keep(space, FILES, Response.json({ items: files }), null);
+  await keep(space, TRASH, Response.json({ items: trash }), null);
   // This tells which notes are gone, and gives the land its names.
   const present: NodeDocument[] = [];
   for (const keys = [...new Set([...notes.keys(), ...[...recent, ...alive, ...pins].map(({ key }) => key)])]; keys.length > 0; ) {
@@ -207,7 +208,7 @@ export async function refresh(link: Link, space: SpaceId, days: number | null): 
   for (const listed of present) {
     const note = notes.get(listed.key);
     if (note) {
-      fresh.set(listed.key, asListed(note, listed, began));
+      fresh.set(listed.key, asListed(note, listed));
     }
   }
   await drop(space, [...notes.values()].filter(({ node, rank }) => !fresh.has(node.key) && rank < began));
@@ -215,27 +216,22 @@ export async function refresh(link: Link, space: SpaceId, days: number | null): 
     const rank = Math.max(fresh.get(node.key)?.rank ?? 0, alive.includes(node) ? began : Date.parse(node.updated_at));
     fresh.set(node.key, { ...fresh.get(node.key), node, rank, isPinned: pins.includes(node) });
   }
-  const tagsByKey = new Map<string, string[]>();
-  tagged.forEach(({ from, to }) => tagsByKey.set(from, [...(tagsByKey.get(from) ?? []), to]));
-  const withTags = (note: Note): Note => {
-    const tags = tagsByKey.get(note.node.key) ?? [];
-    return String(tags) === String(note.tags ?? []) ? note : { ...note, tags };
+  const bySource = grouped(edges.flat(), ({ from }) => from);
+  const withEdges = (note: Note): Note => {
+    const own = bySource.get(note.node.key) ?? [];
+    const tags = own.filter(({ type }) => type === TAGGED).map(({ to }) => to);
+    const listed = { ...note, tags, edges: own.filter(({ type }) => type !== TAGGED).sort(byOrder) };
+    return stateOf(listed) === stateOf(note) ? note : listed;
   };
-  await fill(link, space, [...fresh.values()].map(withTags));
+  await fill(link, space, [...fresh.values()].map(withEdges));
   await noteFresh(space, began);
 }
 
-/** Returns an unpinned note at the path that the daemon has `listed`. Tells if that undoes a move or deletion. */
-function asListed(note: Note, listed: NodeDocument, listedAt: number): Note {
-  const { arrangedAt = 0, isDeleted, isPinned, ...rest } = note;
-  const [path, shown] = [pathOf(listed), pathOf(note.node)];
-  if (arrangedAt >= listedAt || !(arrangedAt || isDeleted || isPinned || path !== shown)) {
-    return note;
-  }
-  if (arrangedAt && (isDeleted || (shown && parentOf(shown) !== parentOf(path)))) {
-    tell((isDeleted ? words.notDeleted : words.notMoved)(nameOf(listed)));
-  }
-  return { ...rest, node: { ...note.node, ...(listed.source && { source: listed.source }) } };
+/** Returns a note as present and unpinned, at the path that the daemon has `listed`. */
+function asListed(note: Note, listed: NodeDocument): Note {
+  const { isDeleted, isPinned, ...rest } = note;
+  const isSame = !isDeleted && !isPinned && pathOf(listed) === pathOf(note.node);
+  return isSame ? note : { ...rest, node: { ...note.node, ...(listed.source && { source: listed.source }) } };
 }
 
 /** Keeps the daily notes of the next days, as the daemon would make them. */
@@ -373,7 +369,7 @@ async function answerOf(link: Link, path: string, request?: RequestInit): Promis
 }
 
 /** A note is stored anew if this changes; its energy alone does not count. */
-const stateOf = ({ textOf, isPinned, tags, node, arrangedAt }: Note) => JSON.stringify([textOf, isPinned, tags, node.source, arrangedAt]);
+const stateOf = ({ textOf, isPinned, isDeleted, tags = [], edges = [], node }: Note) => JSON.stringify([textOf, isPinned, isDeleted, tags, edges, node.source]);
 const byRank = (a: Note, b: Note) => Number(b.isPinned ?? 0) - Number(a.isPinned ?? 0) || b.rank - a.rank;
 const sizes = new WeakMap<NodeDocument, number>();
 

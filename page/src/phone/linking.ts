@@ -2,7 +2,6 @@
 
 import { computed, signal } from "@preact/signals";
 import { isReachable } from "../api/client.ts";
-import type { DaemonEvent } from "../api/event_stream.ts";
 import { deliver, atEvents } from "../api/events.ts";
 import { session } from "../api/session.ts";
 import type { SpaceId } from "../api/space.ts";
@@ -128,7 +127,7 @@ async function use(made: Link, first: Standing, name: Way): Promise<void> {
   let spacesAt = 0;
   retryRefused();
   const stop = atEvents((event) => {
-    const isChanged = (space: SpaceId) => ofSpace(space, (each) => changesNodes()(each) || erases(each) || isTagging(each))(event);
+    const isChanged = (space: SpaceId) => ofSpace(space, (each) => changesNodes()(each) || erases(each) || each.type.startsWith("edge."))(event);
     isFresh.forEach((_, space) => (event.type === "lost" || isChanged(space)) && isFresh.set(space, false));
   });
   const stayFresh = async () => {
@@ -157,10 +156,6 @@ async function use(made: Link, first: Standing, name: Way): Promise<void> {
   await running;
   stop();
   [link.value, way.value, isReachable.value] = [null, "trying", false];
-}
-
-function isTagging({ type, to }: DaemonEvent): boolean {
-  return type.startsWith("edge.") && Boolean(to?.startsWith("tag:"));
 }
 
 /** Notes where the daemon is. It may be away from home, so its former addresses stay. */

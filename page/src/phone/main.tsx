@@ -34,7 +34,7 @@ setAbilities({
   hasKeyboard: false,
   hasQuickCapture: true,
   outbox: {
-    change: ({ space, key, label }, to) => add(space, [{ kind: "text" in to ? "text" : "property" in to ? "property" : "label", key, label, ...to }]),
+    change: async ({ space, key, label }, to) => void (await add(space, [{ kind: "text" in to ? "text" : "property", key, label, ...to }])),
     isOnlyHere: (node) => allWaiting.value.some((each) => !node || (isSameNode(node, each) && !isArrangement(each))),
     onlyHereText: words.onlyHere,
   },

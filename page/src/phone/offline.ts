@@ -1,16 +1,18 @@
 // Answers requests to the API from what the phone keeps, and from its outbox.
 
-import type { LinkCompletion, MeantDocument, Neighbour, NodeDocument, ShownNode, TreeEntry } from "../api/schema.ts";
+import type { LinkCompletion, MeantDocument, Neighbour, NodeDocument, ShownNode, TaskList, TreeEntry } from "../api/schema.ts";
 import type { SpaceId } from "../api/space.ts";
 import { isInVault, pathInVault, vaultSpaces } from "../api/spaces.ts";
 import { decoded, hashOf } from "../shell/address.ts";
 import { nameOf } from "../shell/reading.ts";
 import { ATTACHMENT } from "../editor/file.ts";
 import { called, found, hasOperators, nearestFile } from "./finding.ts";
-import { FOLDERS, PINS, READ, UNFILED, WAITING_FILE, changedBy, fileNode, keptAnswer, keptNotes, madeNode, sentFiles } from "./kept.ts";
+import { FILES, FOLDERS, PINS, READ, TRASH, UNFILED, WAITING_FILE, changedBy, fileNode, keptAnswer, keptNotes, sentFiles } from "./kept.ts";
 import { waitingFor } from "./outbox.ts";
-import type { Note } from "./storage.ts";
+import { type Note, madeNode } from "./storage.ts";
+import { edgesIn, mapOf, neighboursAfter, withoutUndone } from "./stored_graph.ts";
 import { foldersAfter, inFolder, withTag } from "./stored_tree.ts";
+import { words } from "./texts.ts";
 
 const MOST_COMPLETIONS = 7;
 
@@ -21,15 +23,23 @@ export async function shownNotes(space: SpaceId): Promise<Map<string, Note>> {
   return notes;
 }
 
-async function withWaiting(space: SpaceId): Promise<Map<string, Note>> {
-  const notes = new Map(await keptNotes(space));
-  waitingFor(space).forEach((entry) => changedBy(notes, entry).forEach((each) => notes.set(each.node.key, each)));
+/** Includes those that were deleted here; with `isWhole`, also attachments and the rest of the trash. */
+export async function withWaiting(space: SpaceId, isWhole = false): Promise<Map<string, Note>> {
+  const [notes, entries] = [new Map(await keptNotes(space)), inForce(space)];
+  const hasTrash = isWhole || entries.some(({ kind }) => kind === "restore");
+  for (const list of isWhole ? [FILES, TRASH] : hasTrash ? [TRASH] : []) {
+    const listed = (await keptItems<NodeDocument>(space, list)).filter(({ key }) => !notes.has(key));
+    listed.forEach((node) => notes.set(node.key, { node, rank: 0, isDeleted: list === TRASH }));
+  }
+  entries.forEach((entry) => changedBy(notes, entry).forEach((each) => notes.set(each.node.key, each)));
   return notes;
 }
 
+const inForce = (space: SpaceId) => withoutUndone(waitingFor(space));
+
 /** Returns the paths of all folders, with those that were made or moved on the phone since. */
 export async function shownFolders(space: SpaceId): Promise<string[]> {
-  return foldersAfter(await keptItems(space, FOLDERS), waitingFor(space));
+  return foldersAfter(await keptItems(space, FOLDERS), inForce(space));
 }
 
 async function keptItems<Item>(space: SpaceId, address: string): Promise<Item[]> {
@@ -58,8 +68,10 @@ export async function otherAnswer(space: SpaceId, address: string, key: string |
     const hits = found([...(await shownNotes(space)).values()].filter(({ node }) => fits(node, query)), asked);
     return page(hits, { ignoresOperators: hasOperators(asked) });
   }
-  if (path === "/v1/nodes" && query["order"] && !query["trash"]) {
-    const nodes = [...(await shownNotes(space)).values()].map(({ node }) => node).filter((node) => fits(node, query));
+  if (path === "/v1/nodes" && query["order"]) {
+    const isTrash = query["trash"] === "true";
+    const notes = [...(await withWaiting(space, isTrash)).values()].filter(({ isDeleted = false }) => isDeleted === isTrash);
+    const nodes = notes.map(({ node }) => node).filter((node) => fits(node, query));
     const worth = (node: NodeDocument) => (query["order"] === "energy" ? node.energy.atp : Date.parse(node.updated_at));
     return page(nodes.sort((a, b) => worth(b) - worth(a)));
   }
@@ -78,6 +90,18 @@ export async function otherAnswer(space: SpaceId, address: string, key: string |
   if (path === "/v1/tree" && tree === "unfiled" && below === "") {
     return page(await unfiled(space));
   }
+  const [, list, name = ""] = /^\/v1\/(trash|mind-maps)\/([^/]+)$/.exec(path) ?? [];
+  if (list === "mind-maps") {
+    const map = mapOf(await withWaiting(space), decodeURIComponent(name));
+    return map && Response.json(map);
+  }
+  if (list === "trash") {
+    const { node, text, isDeleted } = (await withWaiting(space, true)).get(decodeURIComponent(name)) ?? {};
+    return isDeleted ? Response.json({ node, body: text ?? (node?.body ? words.notKept : ""), is_moved_out: space !== null && !!node?.moved_to }) : undefined;
+  }
+  if (path === "/v1/edges" && query["type"] === "child" && query["to"]) {
+    return page(edgesIn(await shownNotes(space)).filter(({ type, to }) => type === "child" && to === query["to"]));
+  }
   if (path.endsWith("/completions")) {
     return page(await completions(space, key ?? "", query["q"] ?? ""));
   }
@@ -85,6 +109,12 @@ export async function otherAnswer(space: SpaceId, address: string, key: string |
   if (path.endsWith("/neighbours") && query["type"] === ATTACHMENT) {
     const listed = body ? JSON.parse(await body.text()).items : [];
     return page([...listed, ...(await ownFiles(space, key ?? "", listed))]);
+  }
+  if (path.endsWith("/neighbours") && query["edges"] && !query["type"] && body) {
+    return page(neighboursAfter(await shownNotes(space), key ?? "", JSON.parse(await body.text()).items, inForce(space)));
+  }
+  if (path === "/v1/tasks" && body) {
+    return Response.json(withTicks(space, JSON.parse(await body.text())));
   }
   if (path.endsWith("/meant")) {
     const answer = await meant(space, key ?? "", query["name"] ?? "", JSON.parse((await body?.text()) ?? "{}"));
@@ -100,6 +130,13 @@ export async function readAnswer(space: SpaceId, { numbers = [], hashes = [] }: 
   const written = hashes.length > 0 && items.length === 0 ? [...(await shownNotes(space)).values()] : []; // such as one in the outbox
   const nodes = [...items, ...written.map(({ node }) => node).filter(({ key }) => hashes.includes(hashOf(key)))];
   return nodes.length > 0 ? Response.json({ items: nodes }) : undefined;
+}
+
+/** Returns a list of tasks with those that were ticked on the phone since. */
+function withTicks(space: SpaceId, list: TaskList): TaskList {
+  const ticks = waitingFor(space).flatMap(({ key, request, body = "" }) => (request?.endsWith("/tasks") ? { key, ...JSON.parse(body) } : []));
+  const items = list.items.map((task) => ({ ...task, done: ticks.findLast(({ key, id }) => key === task.node.key && id === task.id)?.done ?? task.done }));
+  return { ...list, items };
 }
 
 function fits(node: NodeDocument, { since, until, type, network }: Record<string, string>): boolean {
@@ -138,7 +175,7 @@ async function pinned(space: SpaceId): Promise<NodeDocument[]> {
 async function unfiled(space: SpaceId): Promise<TreeEntry[]> {
   const notes = await withWaiting(space);
   const listed = (await keptItems<TreeEntry>(space, UNFILED)).filter(({ key }) => !(notes.get(key ?? "")?.isDeleted || notes.get(key ?? "")?.node.source));
-  const made = [...notes.values()].flatMap(({ node, isDeleted }) => (node.version === 0 && !node.source && !isDeleted ? node : []));
+  const made = [...notes.values()].flatMap(({ node, isDeleted }) => (node.version === 0 && !node.source && node.type !== "topic" && !isDeleted ? node : []));
   const added = made.filter(({ key }) => !listed.some((each) => each.key === key));
   return [...listed, ...added.map(({ key, label }) => ({ name: label, key, below: key, count: 0, is_empty: false }))];
 }

@@ -15,6 +15,7 @@ import type { Link } from "./link.ts";
 import { newKey, wellFormed } from "./new_keys.ts";
 import { type Bytes, bigEndian, joined, sealItem, signed, utf8 } from "./sealing.ts";
 import { DURABLE, type Entry, type Pairing, database } from "./storage.ts";
+import { withoutUndone } from "./stored_graph.ts";
 import { words } from "./texts.ts";
 import { atRelay, broken } from "./wires.ts";
 
@@ -38,6 +39,9 @@ export type NewEntry = Omit<Entry, "number" | "time">;
 /** The entries for all spaces. */
 export const allWaiting = signal<Entry[]>([]);
 
+/** The entries that the daemon has skipped, until the person dismisses them. */
+export const allSkipped = signal<Entry[]>([]);
+
 /** Why a space did not take its next entry. */
 export const refusals = signal<ReadonlyMap<string | null, { detail: string }>>(new Map());
 
@@ -56,12 +60,14 @@ export function retryRefused(): void {
 
 /** Reads what waits, also of other tabs. */
 export async function readOutbox(): Promise<void> {
-  allWaiting.value = await (await database()).getAll("outbox");
+  const entries = await (await database()).getAll("outbox");
+  allSkipped.value = entries.filter(({ isSkipped }) => isSkipped);
+  allWaiting.value = entries.filter(({ isSkipped }) => !isSkipped);
 }
 
 /** Stores entries in place of a share, all or none; throws a `Problem`. Edits that were not sent yet become one. */
-export async function add(space: SpaceId, made: NewEntry[], share?: number): Promise<void> {
-  if (made.some(({ label, text, value }) => utf8(text ?? JSON.stringify(value) ?? label).length > MOST_TEXT_BYTES)) {
+export async function add(space: SpaceId, made: NewEntry[], share?: number): Promise<Entry[]> {
+  if (made.some(({ label, text, body, value }) => utf8(text ?? body ?? JSON.stringify(value) ?? label).length > MOST_TEXT_BYTES)) {
     throw new Problem(words.tooLarge, 413);
   }
   const refuse = (): never => {
@@ -75,7 +81,7 @@ export async function add(space: SpaceId, made: NewEntry[], share?: number): Pro
     const written: Entry[] = [];
     for (const each of isKept ? [] : made) {
       let cursor = await outbox.openCursor(null, "prev");
-      while (cursor && spaceOf(cursor.value) !== space) {
+      while (cursor && (cursor.value.isSkipped || spaceOf(cursor.value) !== space)) {
         cursor = await cursor.continue();
       }
       const last = cursor?.value;
@@ -95,6 +101,10 @@ export async function add(space: SpaceId, made: NewEntry[], share?: number): Pro
     deliver({ space, type: "node.changed", key });
     deliver({ space, type: "edge.changed", from: key });
   }
+  if (made.some(({ kind }) => kind === "request" || kind === "undo")) {
+    deliver({ type: "lost" }); // it may change any note
+  }
+  return stored;
 }
 
 /** Returns the entry of a file, with a copy: a camera or another app may remove its own. */
@@ -142,12 +152,12 @@ export function handIn(link: Link): Promise<void> {
 async function handInTo(link: Link, pairing: Pairing, space: string | null): Promise<void> {
   const bring = async (request: RequestInit): Promise<number> => {
     const response = await link.fetch(addressIn(space, OUTBOX), request);
-    const { taken, ...problem } = await response.json();
+    const { taken, skipped, ...problem } = await response.json();
     if (!response.ok) {
       noteRefusal(space, problem);
       throw broken();
     }
-    await removeTaken(space, taken);
+    await removeTaken(space, taken, skipped);
     if (request.method || waitingFor(space).length === 0) {
       noteRefusal(space, null);
     }
@@ -177,12 +187,17 @@ export function withdraw(space: string, first?: (entries: readonly Entry[]) => P
   return inTurn(async () => {
     const entries = waitingFor(space);
     await first?.(entries);
-    const transaction = (await database()).transaction("outbox", "readwrite", DURABLE);
-    await Promise.all([...entries.map(({ number }) => transaction.store.delete(number)), transaction.done]);
-    await readOutbox();
+    await remove(entries);
     noteRefusal(space, null);
     refusedUntil.delete(space);
   });
+}
+
+/** Removes entries that were skipped or refused. */
+export async function remove(entries: readonly Entry[]): Promise<void> {
+  const transaction = (await database()).transaction("outbox", "readwrite", DURABLE);
+  await Promise.all([...entries.map(({ number }) => transaction.store.delete(number)), transaction.done]);
+  await readOutbox();
 }
 
 /** Leaves at the first relay that answers what no relay has yet, unless that is being done. */
@@ -225,7 +240,8 @@ async function leave(pairing: Pairing, relay: string, place: string, signal: Abo
 /** Stores a pairing. Its box at a relay has none of the entries that wait. */
 export async function beginPairing(made: Pairing): Promise<void> {
   await navigator.locks.request(OUTBOX, async () => {
-    await Promise.all((await (await database()).getAllKeys("outbox")).map((number) => mark(number, { isLeft: false })));
+    await readOutbox();
+    await Promise.all(allWaiting.value.map(({ number }) => mark(number, { isLeft: false })));
     const transaction = (await database()).transaction("pairing", "readwrite", DURABLE);
     await Promise.all([transaction.store.put(made, 0), transaction.done]);
   });
@@ -244,27 +260,39 @@ export async function inTurn(work: (pairing: Pairing) => Promise<unknown>): Prom
 async function countOn(space: string | null, taken: number): Promise<void> {
   const transaction = (await database()).transaction(["outbox", "numbers"], "readwrite");
   const [outbox, numbers] = [transaction.objectStore("outbox"), transaction.objectStore("numbers")];
-  const entries = (await outbox.getAll()).filter((each) => spaceOf(each) === space);
+  const entries = (await outbox.getAll()).filter((each) => spaceOf(each) === space && !each.isSkipped);
   const count = (await numbers.get("entries")) ?? 0;
   if ((entries[0]?.number ?? count + 1) <= taken) {
     const last = Math.max(count, taken);
-    const moved = entries.map(({ after: _, ...each }, at) => ({ ...each, number: last + 1 + at }));
+    const renumbered = (former: number) => last + 1 + entries.findIndex(({ number }) => number === former);
+    const moved = entries.map(({ after: _, undoes, ...each }) => ({
+      ...each,
+      number: renumbered(each.number),
+      ...(undoes && renumbered(undoes) > last && { undoes: renumbered(undoes) }),
+    }));
     await Promise.all([
       ...entries.map(({ number }) => outbox.delete(number)),
       ...moved.map((each) => outbox.put(each)),
       numbers.put(last + moved.length, "entries"),
     ]);
-    allWaiting.value = await outbox.getAll();
+    await transaction.done;
+    await readOutbox();
   }
 }
 
-/** Removes the entries for a space that were sent, up to a number. */
-async function removeTaken(space: string | null, last: number): Promise<void> {
+/** Removes the entries for a space that were sent, up to a number. The `skipped` ones stay, for the person. */
+async function removeTaken(space: string | null, last: number, skipped: readonly number[]): Promise<void> {
   const isTaken = (each: Entry) => spaceOf(each) === space && each.isSent && each.number <= last;
   const taken = allWaiting.value.filter(isTaken);
+  const inForce = new Set(withoutUndone(allWaiting.value));
   for (const entry of taken) {
-    await noteTaken(entry);
-    await (await database()).delete("outbox", entry.number);
+    if (inForce.has(entry) && skipped.includes(entry.number)) {
+      await (await database()).put("outbox", { ...entry, isSkipped: true });
+      allSkipped.value = [...allSkipped.value, entry];
+    } else {
+      await (inForce.has(entry) && noteTaken(entry));
+      await (await database()).delete("outbox", entry.number);
+    }
   }
   allWaiting.value = allWaiting.value.filter((each) => !isTaken(each));
   taken.forEach(({ key }) => deliver({ space, type: "node.changed", key }));

@@ -11,7 +11,7 @@ import { ago, texts } from "../texts/texts.ts";
 import { storedName } from "./in_space.ts";
 import { firstKeptAt, keptAt } from "./kept.ts";
 import { way } from "./linking.ts";
-import { allWaiting, captureWithFiles, refusals } from "./outbox.ts";
+import { allSkipped, allWaiting, captureWithFiles, refusals } from "./outbox.ts";
 import { outdated } from "./protocol.ts";
 import { type Share, database } from "./storage.ts";
 import { words } from "./texts.ts";
@@ -47,6 +47,7 @@ export function tellKept(space: string | null, key: string): void {
 export function Standing() {
   const [age, count] = [useAge(), waitingCount()];
   const isAway = way.value === "trying" || way.value === "offline";
+  const isRefused = allWaiting.value.some(({ space }) => space && refusals.value.has(space));
   return (
     <aside aria-label={words.thisPhone}>
       <div class="phone-line" role="status">
@@ -55,9 +56,9 @@ export function Standing() {
             {connectionText()} {count > 0 && <strong>{words.fewWaiting(count)}</strong>} {age}
           </a>
         )}
-        {!isAway && allWaiting.value.some(({ space }) => space && refusals.value.has(space)) && (
+        {!isAway && (isRefused || allSkipped.value.length > 0) && (
           <a href={addressTo("settings", "devices")}>
-            <strong>{words.someRefused}</strong>
+            <strong>{isRefused ? words.someRefused : words.someSkipped}</strong>
           </a>
         )}
       </div>

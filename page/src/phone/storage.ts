@@ -1,7 +1,7 @@
 // What a phone stores. Only the system encrypts it. The service worker uses this file, too.
 
 import { type DBSchema, type IDBPDatabase, openDB } from "idb";
-import type { NodeDocument } from "../api/schema.ts";
+import type { EdgeDocument, NodeDocument } from "../api/schema.ts";
 import type { Keys } from "./sealing.ts";
 
 /** What a phone knows of its daemon. */
@@ -13,7 +13,7 @@ export interface Pairing extends Keys {
 
 /** Something that was written on the phone. It is not changed once it `isSent`. */
 export interface Entry {
-  kind: "thought" | "daily" | "text" | "label" | "property" | "file" | "move" | "delete" | "restore" | "pin" | "folder";
+  kind: "thought" | "daily" | "text" | "label" | "property" | "file" | "move" | "delete" | "restore" | "pin" | "folder" | "request" | "undo";
   number: number;
   time: number;
   key: string;
@@ -30,8 +30,15 @@ export interface Entry {
   /** The folder that a note moves to, or the new path of the folder at `path`. */
   folder?: string;
   path?: string;
-  /** When the phone last had all changes, before a deletion. */
-  seen?: number;
+  /** The method and path of a request to the API, which has the `body`. */
+  request?: string;
+  body?: string;
+  /** The nodes that go to the trash, as the phone has them; `text` is a SHA-256. */
+  known?: Record<string, Pick<NodeDocument, "label" | "metadata"> & { text: string }>;
+  /** The labels that a request replaces, by key. */
+  labels?: Record<string, string>;
+  /** The number of the entry that this one reverts. */
+  undoes?: number;
   /** What the daemon will make of the `text` of a daily note. It is not sent. */
   shown?: { body: string } & Pick<NodeDocument, "metadata" | "source">;
   /** The id of its shared space. */
@@ -41,6 +48,8 @@ export interface Entry {
   isSent?: boolean;
   /** Whether a relay has said that it keeps it. */
   isLeft?: boolean;
+  /** Whether the daemon has skipped it. Then it only waits for the person. */
+  isSkipped?: boolean;
 }
 
 export interface Note {
@@ -53,9 +62,19 @@ export interface Note {
   isPinned?: boolean;
   /** The keys of its tags. */
   tags?: string[];
+  /** Those of its edges that no text gives; its children are in order. */
+  edges?: EdgeDocument[];
   isDeleted?: boolean;
-  /** When the daemon took its move or deletion, which it may have skipped. The next refresh tells. */
-  arrangedAt?: number;
+}
+
+/** Returns a note as it is after its deletion. The trash is sorted by that time. */
+export function trashed(note: Note, time: number): Note {
+  return { ...note, node: { ...note.node, updated_at: new Date(time).toISOString() }, isDeleted: true };
+}
+
+export function madeNode(key: string, label: string, at: string): NodeDocument {
+  const unknown = { energy: { atp: 1 }, sync: { safe_on: 1, pending: true }, consensus: [], changed_by: null, version: 0 };
+  return { key, label, type: "thought", network: "default", metadata: {}, created_at: at, updated_at: at, body: false, ...unknown };
 }
 
 /** What another app has given; the person has not said yet whether to keep it. */

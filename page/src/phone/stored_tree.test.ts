@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { NodeDocument, TreeEntry } from "../api/schema.ts";
-import type { Entry } from "./storage.ts";
+import type { TreeEntry } from "../api/schema.ts";
+import { type Entry, madeNode } from "./storage.ts";
 import { arranged, foldersAfter, inFolder, pathOf, tagsAfter, withTag } from "./stored_tree.ts";
 
 function note(item: string, ...tags: string[]) {
-  const node = { key: item, label: item, source: { name: "vault", item } } as NodeDocument;
+  const node = { ...madeNode(item, item, ""), source: { name: "vault", item } };
   return { node, tags, rank: 0 };
 }
 
@@ -58,4 +58,22 @@ test("folders are made, moved and removed in the order of their entries", () => 
   const folders = foldersAfter(["vault", "vault/Old"], entries);
   assert.deepEqual(folders, ["vault", "vault/Z", "vault/Z/B"]);
   assert.deepEqual(shown(inFolder(NOTES, folders, "vault")), ["Mill 3", "Z 0", "Top 0"]);
+});
+
+test("a deleted folder takes its subfolders with it", () => {
+  const deletion = entry({ kind: "delete", path: "vault/A", folder: "" });
+  assert.deepEqual(foldersAfter(["vault/A", "vault/A/B", "vault/AB"], [deletion]), ["vault/AB"]);
+});
+
+test("a restored note leaves a namesake its name", () => {
+  const { node } = note("Top.md");
+  const old = { node: { ...node, key: "old" }, rank: 0, isDeleted: true };
+  const restored = arranged(
+    new Map([...BY_KEY, ["old", old]]),
+    entry({ kind: "restore", key: "old" }),
+  );
+  assert.deepEqual(
+    restored.map(({ node }) => pathOf(node)),
+    ["vault/Top 1.md"],
+  );
 });

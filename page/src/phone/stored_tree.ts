@@ -2,7 +2,8 @@
 
 import { isWithin, lastPart, parentOf, sourceOf } from "../actions/paths.ts";
 import type { NodeDocument, TreeEntry } from "../api/schema.ts";
-import type { Entry, Note } from "./storage.ts";
+import { type Entry, type Note, trashed } from "./storage.ts";
+import { withTopics } from "./stored_graph.ts";
 
 const TAG = "tag:";
 const NOTE = /\.md$/i;
@@ -11,9 +12,21 @@ const IN_TEXT = /(?<!\S)#([\p{L}\p{N}\p{M}_/-]*[\p{L}_-][\p{L}\p{N}\p{M}_/-]*)/g
 
 const byName = new Intl.Collator([], { numeric: true });
 
-/** Whether an entry only moves, deletes, restores or pins, and so has no content. */
+/** Whether an entry writes no note, so that the daemon may skip it. */
 export function isArrangement({ kind }: Pick<Entry, "kind">): boolean {
-  return ["move", "delete", "restore", "pin", "folder"].includes(kind);
+  return ["move", "delete", "restore", "pin", "folder", "request", "undo"].includes(kind);
+}
+
+/** As `Map.groupBy`, which Safari has only from 17.4 on. */
+export function grouped<Item>(
+  items: readonly Item[],
+  keyOf: (item: Item) => string,
+): Map<string, Item[]> {
+  const groups = new Map<string, Item[]>();
+  for (const item of items) {
+    groups.get(keyOf(item))?.push(item) ?? groups.set(keyOf(item), [item]);
+  }
+  return groups;
 }
 
 /** Returns the path of a node's file, which begins with its source; empty if it has none. */
@@ -30,16 +43,36 @@ export function arranged(notes: ReadonlyMap<string, Note>, entry: Entry): Note[]
       return path === pathOf(each.node) ? [] : placed(each, path);
     });
   }
+  if (kind === "delete") {
+    return notesAt(notes, Object.keys(entry.known ?? {})).map((each) => trashed(each, entry.time));
+  }
   const note = notes.get(key);
-  if (note === undefined || kind === "pin") {
+  if (note === undefined || kind === "pin" || kind === "undo") {
     return [];
   }
-  if (kind !== "move") {
-    return [{ ...note, isDeleted: kind === "delete" }];
+  if (kind === "restore") {
+    const all = new Map([...notes].map(([key, each]) => [key, { ...each, isDeleted: false }]));
+    const topics = notesAt(all, withTopics(all, key).slice(1));
+    return [placed({ ...note, isDeleted: false }, freePath(notes, note)), ...topics];
   }
   const file =
     (!name && lastPart(pathOf(note.node))) || `${(name ?? label).replaceAll("/", " ")}.md`;
   return [placed(note, folder && `${folder}/${file}`)];
+}
+
+function notesAt(notes: ReadonlyMap<string, Note>, keys: readonly string[]): Note[] {
+  return keys.flatMap((key) => notes.get(key) ?? []);
+}
+
+/** Returns the path of a note from the trash, which is numbered if another note has it now. */
+function freePath(notes: ReadonlyMap<string, Note>, note: Note): string {
+  const others = [...notes.values()].filter((each) => !each.isDeleted && each !== note);
+  const taken = new Set(others.map(({ node }) => pathOf(node).toLowerCase()));
+  let path = pathOf(note.node);
+  for (let count = 1; NOTE.test(path) && taken.has(path.toLowerCase()); count += 1) {
+    path = pathOf(note.node).replace(NOTE, ` ${count}$&`);
+  }
+  return path;
 }
 
 function placed({ node: { source: _, ...node }, ...note }: Note, path: string): Note {
@@ -57,7 +90,8 @@ export function foldersAfter(listed: readonly string[], entries: readonly Entry[
   let folders = [...listed];
   for (const entry of entries) {
     const { path, folder } = entry;
-    folders = folders.map((each) => pathAfter(each, entry)).filter((each) => each !== path);
+    folders = folders.map((each) => pathAfter(each, entry));
+    folders = folders.filter((each) => !path || folder || !isWithin(each, path));
     for (let made = folder ?? ""; made !== ""; made = parentOf(made)) {
       folders.push(made);
     }

@@ -11,7 +11,9 @@ import { vaultSpaces } from "../api/spaces.ts";
 import { keptCount, keptNotes, megabytes, refresh, setSize } from "./kept.ts";
 import { link, unpair, way } from "./linking.ts";
 import { localNetworkAccess } from "./local_network.ts";
+import { allSkipped } from "./outbox.ts";
 import { connectionText, useAge, waitingCount } from "./parts.tsx";
+import { Skipped } from "./skipped.tsx";
 import { words } from "./texts.ts";
 import { Waiting } from "./waiting.tsx";
 
@@ -30,9 +32,10 @@ export function ThisPhone() {
   };
   return (
     <div class="devices">
-      <Headline as="h2" more={connectionText()}>{count > 0 ? words.waiting(count) : words.allGiven}</Headline>
+      <Headline as="h2" more={connectionText()}>{count > 0 ? words.waiting(count) : allSkipped.value.length > 0 ? words.someSkipped : words.allGiven}</Headline>
       {isDenied && way.value !== "door" && <p class="error-line">{words.networkDenied}</p>}
       <div class="devices-parts">
+        {allSkipped.value.length > 0 && <Skipped />}
         {count > 0 && <Waiting />}
         <Part title={words.kept} about={`${words.keptAbout(keptCount.value)} ${link.value ? "" : age}`}>
           <p class="phone-sizes">

@@ -11,6 +11,7 @@ import { nameOfSpace } from "../shell/space_names.ts";
 import { problemText } from "../texts/messages.ts";
 import { ago } from "../texts/texts.ts";
 import { add, allWaiting, capture, refusals, spaceOf, waitingFor, withdraw } from "./outbox.ts";
+import { saveTyped } from "./skipped.tsx";
 import type { Entry } from "./storage.ts";
 import { isArrangement } from "./stored_tree.ts";
 import { words } from "./texts.ts";
@@ -93,6 +94,7 @@ function Refused({ space }: { space: string }) {
 
 /** Makes a new thought of the entries for each thought. Its key in the shared space may be in use. */
 async function copyToPersonal(all: readonly Entry[]): Promise<void> {
+  await saveTyped(all);
   const entries = all.filter((each) => !isArrangement(each));
   for (const [key, { label }] of new Map(entries.map((each) => [each.key, each]))) {
     const own = entries.filter((each) => each.key === key);

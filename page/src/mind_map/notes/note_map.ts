@@ -4,7 +4,7 @@ import { ChangeSet } from "@codemirror/state";
 import { batch, computed, signal } from "@preact/signals";
 import { linkName } from "../../actions/linking.ts";
 import { abilities } from "../../api/abilities.ts";
-import { ask, isReachable, Problem } from "../../api/client.ts";
+import { ask, Problem } from "../../api/client.ts";
 import { atEvents } from "../../api/events.ts";
 import { isSameNode, located, type SpaceId, type VaultNode } from "../../api/space.ts";
 import { isDendron } from "../../editor/dendron.ts";
@@ -265,16 +265,10 @@ export class NoteMap implements EditableMap {
   #retitle(label: string): string {
     const { node } = this;
     const former = this.#typedTitle.peek() ?? node.label;
-    const { outbox } = abilities;
     let isStored = false;
     this.#typedTitle.value = label;
     const store = async () => {
-      await (outbox && (!isReachable.value || outbox.isOnlyHere(node))
-        ? outbox.change(node, { label })
-        : ask("POST /v1/nodes/{key}/relabel", {
-            ...located(node),
-            body: { label, links: true },
-          }));
+      await ask("POST /v1/nodes/{key}/relabel", { ...located(node), body: { label, links: true } });
       isStored = true;
     };
     void save({ title: former, text: label }, store).then(() => {
