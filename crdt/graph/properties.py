@@ -4,6 +4,7 @@ These are the metadata that people set, and the label, type and network. What th
 writes by itself is never merged, so it causes no conflict.
 """
 
+from collections.abc import Iterable
 from typing import Final
 
 from crdt.graph.energy import SETTINGS_TYPE
@@ -33,18 +34,22 @@ def with_fields(node: Node) -> Metadata:
 
 def is_merged(node: Node, name: str) -> bool:
     """Whether concurrent changes of a name in `with_fields` are merged in this node."""
-    is_computed = node.type in _COMPUTED_TYPES and ORIGIN not in node.metadata
-    if is_computed or is_program_name(node.key):
-        return False
-    if name not in FIELDS:
-        return ORIGIN in node.metadata if name == ORIGIN else not is_program_name(name)
-    is_blank = is_erased(node) or has_outlived_erasure(node)
-    if is_blank or node.type in (*MINOR_TYPES, OTHER_VERSION):
-        return False
-    # The label of a note with a file follows from its name or its title property.
-    return FIELDS[name] != "label" or not has_file(node)
+    return bool(_merged_among(node, [name]))
 
 
 def merged_values(node: Node) -> Metadata:
     """Return a node's fields and properties whose concurrent changes are merged."""
-    return {name: e for name, e in with_fields(node).items() if is_merged(node, name)}
+    values = with_fields(node)
+    return {name: values[name] for name in _merged_among(node, values)}
+
+
+def _merged_among(node: Node, names: Iterable[str]) -> list[str]:
+    is_computed = node.type in _COMPUTED_TYPES and ORIGIN not in node.metadata
+    if is_computed or is_program_name(node.key):
+        return []
+    own = {ORIGIN} & node.metadata.keys()
+    is_blank = is_erased(node) or has_outlived_erasure(node)
+    if not (is_blank or node.type in (*MINOR_TYPES, OTHER_VERSION)):
+        # The label of a note with a file follows from its name or its title property.
+        own |= FIELDS.keys() - ({f"{FIELD}label"} if has_file(node) else set())
+    return [name for name in names if name in own or not is_program_name(name)]

@@ -54,13 +54,15 @@ def _anchors(
     left: Sequence[Hashable], right: Sequence[Hashable], gap: _Gap
 ) -> list[Match]:
     """Return the longest common subsequence of the elements that are unique in both."""
+    if len(gap[0]) == len(gap[1]) == 1:  # most gaps are a blank line or a space
+        return [(gap[0][0], gap[1][0])] if left[gap[0][0]] == right[gap[1][0]] else []
     on_left, on_right = _positions(left, gap[0]), _positions(right, gap[1])
     unique = [
         (there, here)
         for element, here in on_right.items()
         if here != _REPEATED and (there := on_left.get(element, _REPEATED)) != _REPEATED
     ]
-    return _longest_increasing(unique)
+    return unique if unique == sorted(unique) else _longest_increasing(unique)
 
 
 def _positions(elements: Sequence[Hashable], part: range) -> dict[Hashable, int]:

@@ -49,6 +49,7 @@ LINK_TARGET: Final = re.compile(
 _LINKED: Final = re.compile(rf"\]{LINK_TARGET.pattern}")
 _DEFINED: Final = re.compile(r"\]:[ \t]*+(?:<([^<>\n]*+)>|(\S++))")
 """The target of a reference definition, `[name]: target`."""
+_DEFINITION: Final = re.compile(r"\]:[ \t]*<?([^\s<>]+)")
 _WIKI_END: Final = re.compile(r"\\?\||#")
 """Ends the name in a link `[[name#part|alias]]`."""
 _ESCAPED: Final = re.compile(r"\\([!-/:-@\[-`{-~])")
@@ -188,6 +189,18 @@ def possible_links(target: str, dialect: Dialect) -> list[MarkdownLink]:
     found = [_wiki_link(f"[[{target}]]", "", dialect), _markdown_link(target)]
     is_path = target.partition("#")[0].lower().endswith(_SUFFIX)
     return [*filter(None, found[::-1] if is_path else found)]
+
+
+def likely_links(text: str, dialect: Dialect) -> set[MarkdownLink]:
+    """Return the links of a text, and what only looks like one; faster than `find`."""
+    found = {
+        _wiki_link(match[0], text[match.start() - 1 : match.start()], dialect)
+        for match in _WIKI_LINKS.finditer(text)
+    }
+    found.update(_markdown_link(e or other) for e, other in _LINKED.findall(text))
+    for target in _DEFINITION.findall(text):
+        found.update(possible_links(target, dialect))
+    return {*filter(None, found)}
 
 
 def named_places(

@@ -102,10 +102,12 @@ def gives_edge(
 
 def folded(path: str) -> str:
     """Return a path with case and Unicode form normalised, for comparison."""
+    if path.isascii():
+        return path.lower()
     decomposed = unicodedata.normalize("NFD", path).casefold()
     return unicodedata.normalize("NFC", decomposed)
 
 
 def last_name(path: str) -> str:
     """Return the last part of a path or name, `folded` and without `.md`."""
-    return folded(posixpath.basename(path.rstrip("/"))).removesuffix(SUFFIX)
+    return folded(path.rstrip("/").rpartition("/")[2]).removesuffix(SUFFIX)

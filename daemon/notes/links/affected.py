@@ -8,7 +8,6 @@ If a file only moves or changes its aliases, most of those notes keep their edge
 they are only *suspects*, and a quick check of the links with those names decides.
 """
 
-import re
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping
 from functools import partial
@@ -39,7 +38,6 @@ from daemon.notes.links.thought_names import last_names, thoughts_named
 _MOST_SOUGHT: Final = 200
 """Beyond this many new names, checking every text or placeholder beats searching."""
 _FEW_MOVED: Final = 20
-_DEFINITION: Final = re.compile(r"\]:[ \t]*<?([^\s<>]+)")
 
 
 class AffectedTexts:
@@ -113,7 +111,7 @@ class AffectedTexts:
             index = self._names.source(scope.source).index
             if logseq.is_page(path) != logseq.is_page(scope.path) or any(
                 _meaning(index, link, path) != _meaning(index, link, scope.path)
-                for link in {*self._likely_links(node, scope.path)}
+                for link in self._likely_links(node, scope.path)
             ):
                 self.found[node.key] = False
 
@@ -170,11 +168,12 @@ class AffectedTexts:
         self, key: NodeKey, change: NameChange, file: SourceFile | None
     ) -> None:
         before = change.before
-        if before and file and file.note and before.last_names() != file.last_names():
-            self.found.setdefault(key, False)  # a link to itself has no edge
-        if before and file and before.last_names() <= file.last_names():
+        if before and file:
+            former, names = before.last_names(), file.last_names()
+            if file.note and former != names:
+                self.found.setdefault(key, False)  # a link to itself has no edge
             is_first_move = file.item != before.item == f"{key}{notes.SUFFIX}"
-            if is_first_move and not change.had_links:
+            if former <= names and is_first_move and not change.had_links:
                 return  # its key keeps the old path as a name
         lost = None
         if before and file and _is_plain(change, file) and before.item == file.item:
@@ -278,11 +277,8 @@ class AffectedTexts:
     def _likely_links(self, node: Node, path: str) -> Iterator[MarkdownLink]:
         """Yield everything that looks like a link; much faster than parsing."""
         text, fields = body_text(self._graph, node.key), shown_metadata(node.metadata)
-        dialect = notes.dialect_of(path, fields)
-        yield from (link for *_, link in links.named_places(text, dialect))
+        yield from links.likely_links(text, notes.dialect_of(path, fields))
         yield from properties.links(fields.values())
-        for target in _DEFINITION.findall(text):
-            yield from links.possible_links(target, dialect)
         for block in logseq.block_references(text):
             yield MarkdownLink(block, is_relative=False)
 

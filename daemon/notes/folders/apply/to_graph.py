@@ -15,7 +15,6 @@ from daemon.notes.folders.baseline import Baseline
 from daemon.notes.folders.disk.errors import BlockedFileError
 from daemon.notes.folders.graph.file_contents import ReadNote
 from daemon.notes.folders.graph.folder_graph import FolderGraph
-from daemon.notes.folders.in_owner import in_groups
 from daemon.notes.folders.kinds.handler import (
     Handlers,
     IncomingFile,
@@ -124,7 +123,7 @@ class GraphChanges:
             # a crash between two parts would leave two entries with one path.
             taken = {at for each in followed for at in (each.item, each.path)}
             is_plain = len(with_folder) == len(followed) and taken.isdisjoint(left)
-            parts = [*in_groups(followed, _MOVED)] if is_plain else [followed]
+            parts = self._graph.in_parts(followed, _MOVED) if is_plain else [followed]
             intake = self._graph.intake
             with intake.deferring_links() if len(parts) > 1 else nullcontext():
                 for part in parts:

@@ -41,7 +41,7 @@ from crdt.graph.origin import (
     was_moved,
 )
 from crdt.graph.records import Metadata, Node
-from crdt.ids import NodeKey
+from crdt.ids import NodeKey, shard_of
 from crdt.read_model.graph_view import any_node, visible_node
 from crdt.read_model.origins import item_keys
 from crdt.read_model.past.node_past import UNDO_REQUEST
@@ -621,6 +621,15 @@ class FolderGraph:
                 self._source.write(replica, notes, commands=commands)
 
         self._in_owner(rename)
+
+    def in_parts(
+        self, notes: Sequence[BaselineEntry], size: int
+    ) -> list[Sequence[BaselineEntry]]:
+        """Split entries into parts for several commits, which then share no shards."""
+        if len(notes) > size:
+            secret = self._in_owner(lambda replica: replica.keys.shard_secret)
+            notes = sorted(notes, key=lambda each: shard_of(secret, each.node))
+        return [*in_groups(notes, size)]
 
     def give_items(self, actions: Sequence[GiveItem]) -> None:
         """Assign nodes their new or first paths within the source."""
