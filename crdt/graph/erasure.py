@@ -174,6 +174,25 @@ def marked_kind(entries: Mapping[str, str], suffix: str) -> str:
         return ""
 
 
+def erased_among(node: Node, held: Entries, late: Entries) -> set[str]:
+    """Return the suffixes of the `late` entries of a node, or of one of its edges, that
+    an erasure has deleted. `held` are the node's present entries.
+
+    That is the node's first base, and if all of it was erased, the changes up to then.
+    """
+    kinds = {e: marked_kind(held, e) for e in held if e.startswith(MARKER)}
+    if {*kinds.values()} <= {NO_SCRUB, ""}:
+        return set()
+    whole = (e for e, kind in kinds.items() if kind in ("node", "expired"))
+    until_ms = max((_decode_marker(held[each])[0] for each in whole), default=-1)
+    times = {suffix: msgspec.json.decode(value)[0] for suffix, value in late.items()}
+    return {
+        suffix
+        for suffix, ms in times.items()
+        if (ms == node.created_ms if suffix.startswith("@") else ms <= until_ms)
+    }
+
+
 def may_have_marker(update: bytes) -> bool:
     """Whether an update of a shard may create a marker; it is not parsed."""
     return (SEPARATOR + MARKER).encode() in update

@@ -12,7 +12,7 @@ Its store still has them all. Rules of this file:
    which of them nobody else accepted. The merge base is a text from its history;
    if none or several fit, both versions stay as conflicts.
 4. A node that it edited and the graph lacks is recreated as it had it. An erased node
-   comes back only for a text that nobody else had.
+   comes back only for a text that nobody else had, and without its erased values.
 5. Energy is imported as from a file, so none counts twice.
 6. Progress is stored with each step, so no step is repeated. Steps have a time limit,
    as other work waits.
@@ -31,9 +31,10 @@ from crdt.envelopes.envelope import Envelope, decode, envelope_hash, open_payloa
 from crdt.envelopes.payload import BodyChange
 from crdt.errors import InvalidError
 from crdt.graph.commands import PutNode
+from crdt.graph.erasure import erased_among
 from crdt.graph.origin import is_erased
-from crdt.graph.schema import edge_prefix, fold_edge, is_later, node_prefix
-from crdt.graph.shard_content import AllEntries, shard_content
+from crdt.graph.schema import SEPARATOR, edge_prefix, fold_edge, is_later, node_prefix
+from crdt.graph.shard_content import AllEntries, ShardContent, shard_content
 from crdt.ids import (
     SHARD_COUNT,
     DeviceId,
@@ -395,8 +396,11 @@ def _carry_shard(
 ) -> None:
     held = _held(batch, shard)
     missing = _newer(former.own_entries(shard), held)
+    if not any(missing.values()):
+        return
     secret = batch.keys.shard_secret
     written = shard_content(missing, shard, secret)
+    _drop_erased(batch, written, shard_content(held, shard, secret), missing)
     for key in {*written.nodes, *(source for source, _ in written.edges)}:
         if _stays_erased(batch, chains, former, key):
             edges = (edge_prefix(*each) for each in written.edges if each[0] == key)
@@ -419,6 +423,24 @@ def _carry_shard(
     stage_entries(batch, shard, missing)
     for key in nodes:
         _bring_node(batch, former, key)
+
+
+def _drop_erased(
+    batch: WriteBatch,
+    written: ShardContent,
+    held: ShardContent,
+    missing: dict[str, dict[str, str]],
+) -> None:
+    """Remove the entries that are `missing` only because an erasure deleted them."""
+    groups = [
+        *((NODES, key, node_prefix(key), e) for key, e in written.nodes.items()),
+        *((EDGES, at[0], edge_prefix(*at), e) for at, e in written.edges.items()),
+    ]
+    for name, key, prefix, late in groups:
+        if key in held.nodes and (node := batch.node(batch.index.keys.number(key))):
+            for suffix in erased_among(node, held.nodes[key], late):
+                between = SEPARATOR if name == EDGES and suffix else ""
+                del missing[name][prefix + between + suffix]
 
 
 def _stays_erased(
