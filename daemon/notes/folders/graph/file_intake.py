@@ -18,6 +18,7 @@ from crdt.errors import ConflictError, RefusedError
 from crdt.graph.commands import (
     AdoptConflicts,
     Executable,
+    PatchNode,
     Pulse,
     Revive,
     SaidItem,
@@ -61,6 +62,7 @@ from daemon.notes.folders.plan.states import NodeNow
 from daemon.notes.imports.changed_notes import is_as_read
 from daemon.notes.imports.reading import ReadingOptions, SourceReading
 from daemon.notes.migrations.backdated_notes import correct_times
+from daemon.notes.moving.labels import label_at
 
 _LATE_MS: Final = 2_000
 """A change that is read later than this also records the file's own time."""
@@ -386,6 +388,8 @@ class FileIntake:
             item = next(e for e in numbered_paths(origin.item) if e not in keys)
             own = msgspec.structs.replace(origin, item=item)
             commands.append(SetOrigin(key=key, origin=own, is_displaced=True))
+            if not became(node):  # else its successor would get that label
+                commands.append(PatchNode(key, label=label_at(replica, node, item)))
         elif not became(node):
             return  # the edit itself revives it
         self._source.write(replica, commands=commands)

@@ -2,8 +2,10 @@
 
 import pytest
 
-from crdt.graph.commands import MergeNode, RestoreNode
+from crdt.graph.commands import MergeNode, RestoreNode, TrashMoved
+from crdt.graph.origin import moved_to
 from crdt.ids import NodeKey
+from crdt.read_model.graph_view import any_node
 from crdt.read_model.origins import item_key
 from crdt.replica.erasing.erasures import ScrubState
 from crdt.store.erasures import ErasureKind
@@ -525,3 +527,42 @@ def test_a_rename_survives_the_rename_of_its_folder(barn, order, is_read_first):
 
     paths = {"Stable/Hay.md", "Stable/Mites.md", "Stable/ticks.png"}
     assert one.read().keys() == paths == other.read().keys()
+
+
+@pytest.mark.parametrize("path", ["tea.md", "tea.png"])
+def test_no_file_gets_the_key_of_one_that_has_left(
+    two: tuple[Mirrored, Mirrored], path: str
+) -> None:
+    """Not even the same file, when it comes back: late changes still go to that key."""
+    laptop, _ = two
+    laptop.write(path, "Green.\n")
+    laptop.settle()
+    left = laptop.cycle.baseline.paths[path]
+    laptop.do(TrashMoved(left, "family"))
+    laptop.settle()
+
+    laptop.write(path, "Green.\n")
+    laptop.settle()
+
+    assert laptop.cycle.baseline.paths[path] != left
+    assert moved_to(any_node(laptop.replica, left)) == "family"
+
+
+def test_an_unread_edit_stays_with_its_note_when_another_takes_the_path(
+    two: tuple[Mirrored, Mirrored],
+) -> None:
+    """The note returns beside the new one, and the two texts do not mix."""
+    laptop, phone = two
+    laptop.write("tea.md", "Green.\n")
+    exchange(*two)
+    laptop.do(TrashMoved(NodeKey("tea"), "family"))
+    laptop.settle()
+    laptop.write("tea.md", "Black.\n")
+    laptop.settle()
+
+    phone.write("tea.md", "Green.\nWarm.\n")
+    give(laptop.device, phone.device)
+    exchange(*two)
+
+    notes = {"tea.md": "Black.\n", "tea 1.md": "Green.\nWarm.\n"}
+    assert laptop.read() == notes == phone.read()
