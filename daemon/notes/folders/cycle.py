@@ -17,6 +17,7 @@ Rules of this file:
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence, Set
 from contextlib import suppress
+from functools import partial
 from itertools import filterfalse
 from typing import Final
 
@@ -319,7 +320,7 @@ class FolderCycle:
         """Store the baseline's unsaved entries, which makes the next start faster."""
         self._graph.record(self._baseline)
         if self._is_begun and (ledger := self._graph.ledger) and ledger.is_due():
-            ledger.follow(self._graph.load())
+            ledger.follow(lambda _: self._graph.load())
 
     def cancel_transfers(self) -> None:
         """Drop all jobs of the worker, with their temporary files."""
@@ -350,8 +351,8 @@ class FolderCycle:
         # If only the ignore rules have changed, the ledger and the nodes are current.
         is_running = self._is_begun
         if self._graph.ledger is not None and not is_running:
-            stored = self._graph.writes.recover(stored)
-            self._graph.ledger.follow(stored)
+            recover = partial(self._graph.writes.recover, stored)
+            stored = [*self._graph.ledger.follow(recover)]
         for entry in filter(None, map(self._writes.after_kill, stored)):
             baseline.put(entry, is_stored=True)
             if entry.file != IGNORED and self._disk.is_ignored(entry.path):

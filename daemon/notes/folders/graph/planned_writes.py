@@ -15,6 +15,7 @@ from crdt.store.sources.notes_folders import BaselineEntry, content_digest, read
 from daemon.notes.folders.graph.first_meetings import past_contents
 from daemon.notes.folders.graph.folder_source import FolderSource
 from daemon.notes.folders.in_owner import InOwner
+from daemon.notes.folders.ledger.frames import LedgerFrame
 from daemon.notes.folders.ledger.ledger import FolderLedger
 
 type _Contents = Sequence[tuple[NodeKey, bytes]]
@@ -70,11 +71,13 @@ class PlannedWrites:
             self._in_owner(Replica.write_deferred)
             self._deferred.clear()
 
-    def recover(self, stored: Sequence[BaselineEntry]) -> list[BaselineEntry]:
+    def recover(
+        self, stored: Sequence[BaselineEntry], frames: Sequence[LedgerFrame]
+    ) -> list[BaselineEntry]:
         """Store the writes that a crash has left only in the ledger; return the
         `stored` baseline with them.
         """
-        planned = self._ledger.planned() if self._ledger else {}
+        planned = self._ledger.planned(frames) if self._ledger else {}
         lacking = [
             each for e in stored if (each := planned.get(e.node)) and _follows(each, e)
         ]

@@ -94,9 +94,8 @@ class FolderLedger:
             self._guarded(self._file, self._file.flush)
         return self._file is not None
 
-    def planned(self) -> dict[NodeKey, BaselineEntry]:
+    def planned(self, frames: Sequence[LedgerFrame]) -> dict[NodeKey, BaselineEntry]:
         """Return the last entries that plan a write, if this store has written them."""
-        frames = self.read()
         own, vector = self._in_owner(lambda e: (e.identity.device, own_vector(e)))
         is_own = (
             frames and frames[-1].device == own and covers(vector, frames[-1].vector)
@@ -116,11 +115,17 @@ class FolderLedger:
             return True
         return self._in_owner(_erased_ms) != self._erased_ms
 
-    def follow(self, baseline: Sequence[BaselineEntry]) -> None:
-        """Compact the ledger, and make it end with the stored `baseline`."""
+    def follow(
+        self, stored: Callable[[Sequence[LedgerFrame]], Sequence[BaselineEntry]]
+    ) -> Sequence[BaselineEntry]:
+        """Compact the ledger, and make it end with the stored baseline; return that.
+
+        `stored` gets the frames, from which it may first complete the baseline.
+        """
         file, now_ms = self._find(), self._wall_ms()
         self._erased_ms = self._in_owner(_erased_ms)
         found, is_whole = file.read()
+        baseline = stored(found)
         self._has_ignored = found[-1].has_ignored if found else self._has_ignored
         own, vector = self._in_owner(lambda e: (e.identity.device, own_vector(e)))
         if not self._due_ms:
@@ -139,6 +144,7 @@ class FolderLedger:
         self._room = _SPARE_RECORDS + sum(len(each.records) for each in frames)
         if frames != found or not is_whole:
             self._guarded(file, partial(file.replace, frames))
+        return baseline
 
     def _guarded(self, file: LedgerFile, write: Callable[[], None]) -> None:
         try:
