@@ -271,7 +271,16 @@ class VaultFolders:
                 return _occupied(vault, record)
             if not await self._may_take(space, record, path, files):
                 return None  # the vault reports it
+        async with self._personal.notes_folders.halted_around(str(path)):
+            # Until it was halted, the vault may have moved a personal file there.
+            if not files and await asyncio.to_thread(files_to_share, path):
+                return _occupied(vault, record)
+            await self._add(space, record, path)
+        return None
+
+    async def _add(self, space: RunningSpace, record: FolderRecord, path: Path) -> None:
         await asyncio.to_thread(path.mkdir, parents=True, exist_ok=True)
+        local = self._person.state.of(space.space)
         others = [self._personal, *self._person.spaces.opened]
         await space.notes_folders.add(
             str(path),
@@ -288,7 +297,6 @@ class VaultFolders:
         local.placed.add(record.source)
         local.discarded.discard(record.source)
         self._just_placed.add(_place_in(record))
-        return None
 
     async def _keep_former_files(
         self, space: RunningSpace, folder: NotesFolderReport, place: SharedPath

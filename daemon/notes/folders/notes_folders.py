@@ -225,6 +225,7 @@ class NotesFolders(RunningPart):
         replaces had none. Raises `InvalidError` or `ConflictError`.
         """
         from daemon.notes.folders import folder_checks as checks
+        from daemon.notes.folders.other_spaces import check_nothing_personal
         from daemon.notes.folders.sources import sampled_notes, source_of
 
         if source is not None and not is_source_name(source):
@@ -287,6 +288,11 @@ class NotesFolders(RunningPart):
         async with AsyncExitStack() as halted:
             for each in others:
                 await halted.enter_async_context(each.halted_around(found.path))
+            if not shares_existing and any(
+                map(Path(found.path).is_relative_to, foreign)
+            ):
+                # Until it was halted, the vault may have written a note there.
+                await asyncio.to_thread(check_nothing_personal, Path(found.path))
             return await self._store_marked(folder, self.space, bases)
 
     async def _former(self, path: str, source: str | None) -> NotesFolder | None:
