@@ -160,6 +160,9 @@ class LateSaves:
             return
         except NoteChangedError:
             pass  # the next round takes the new save
+        else:  # or the file could count as that note's renamed one
+            self._graph.save([], gone=[there.node])
+            self._baseline.forget(there.node)
         self.former.note_aside(there.path, save.note, aside)
         then.settled.append(aside)
         then.nodes.add(there.node)

@@ -36,8 +36,12 @@ def _is_of(
     if note.node is not None:
         return _is_edit(saved, note.versions())
     held = vault.synced([there])[there.node] if there else b""
-    if note.entry is there:  # it may be the very note, from before it was shared
-        if there is None or resembles_any(saved, vault.versions(there.node)):
+    if note.entry in (None, there):
+        # The note there may be the former one, which has come back with another key.
+        past = vault.versions(there.node) if there else ()
+        if not past or any(
+            resembles_any(e, past) for e in (saved, *note.versions()[:1])
+        ):
             return False
     elif note.entry is not None:
         own = vault.contents([note.entry.path]).get(note.entry.path)

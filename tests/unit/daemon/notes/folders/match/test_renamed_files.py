@@ -566,3 +566,23 @@ def test_an_unread_edit_stays_with_its_note_when_another_takes_the_path(
 
     notes = {"tea.md": "Black.\n", "tea 1.md": "Green.\nWarm.\n"}
     assert laptop.read() == notes == phone.read()
+
+
+def test_an_old_text_of_a_note_that_came_back_is_an_edit_of_it(
+    two: tuple[Mirrored, Mirrored],
+) -> None:
+    """As after `git stash`. It is no save of the node that the note had before."""
+    laptop, _ = two
+    old, new = ("".join(f"{e} {n}.\n" for n in range(4)) for e in ("Green", "Black"))
+    for text in (old, new):
+        laptop.write("tea.md", text)
+        laptop.settle()
+    laptop.do(TrashMoved(NodeKey("tea"), "family"))
+    laptop.settle()
+    laptop.write("tea.md", new)
+    laptop.settle()
+
+    laptop.write("tea.md", old)
+    laptop.settle()
+
+    assert laptop.read() == {"tea.md": old}
