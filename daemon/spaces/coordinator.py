@@ -52,7 +52,7 @@ from transport.waiting import wait_at_most
 
 if TYPE_CHECKING:
     from crdt.graph.folder_records import FolderRecord, UnshareRecord
-    from daemon.notes.folders.apply.late_saves import SaveOutcome
+    from daemon.notes.folders.scan.vault_scan import SaveOutcome
     from daemon.spaces.duplicates import Duplicates
     from daemon.spaces.vault_folders import VaultFolders
 

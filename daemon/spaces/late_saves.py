@@ -12,10 +12,10 @@ from crdt.ids import NodeKey
 from crdt.read_model.graph_view import any_node, visible_node
 from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import read_agreed, read_notes_folders
-from daemon.notes.folders.apply.late_saves import KeptSave, SaveOutcome
 from daemon.notes.folders.graph.departures import Edit, Successors
 from daemon.notes.folders.graph.former_files import closest, last_contents
 from daemon.notes.folders.note_paths import local_path
+from daemon.notes.folders.scan.vault_scan import KeptSave, SaveOutcome
 from daemon.spaces.late_changes import LateChanges
 from daemon.spaces.open_space import RunningSpace
 

@@ -11,11 +11,10 @@ from crdt.graph.moves import PERSONAL
 from crdt.graph.records import Node
 from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import NotesFolder
-from daemon.notes.folders.apply.late_saves import KeptSave, SaveOutcome
 from daemon.notes.folders.graph.twins import baseline_of
 from daemon.notes.folders.in_owner import InOwner
 from daemon.notes.folders.kept_folder import KeptFolder
-from daemon.notes.folders.scan.vault_scan import Neighbour
+from daemon.notes.folders.scan.vault_scan import KeptSave, Neighbour, SaveOutcome
 from fractality_client.messages import Message
 
 _CLOSED: Final = Message("space.store_failed", "Its store has failed.")

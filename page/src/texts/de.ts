@@ -740,7 +740,7 @@ export const de: Texts = {
   },
   duplicate: {
     title: (count) => (count === 1 ? "Eine Notiz gibt es doppelt" : `${count} Notizen gibt es doppelt`),
-    what: "Sie wurde verschoben, während ein anderer Computer sie änderte oder auch verschob. Behältst du eine, kommt die andere in den Papierkorb; eine geteilte für alle Mitglieder.",
+    what: "Seit sie verschoben wurde, gibt es sie an zwei Orten. Behältst du eine, kommt die andere in den Papierkorb; eine geteilte für alle Mitglieder.",
     only: "Nur diese behalten",
     trashed: (path) => `${path} ist im Papierkorb.`,
   },

@@ -736,7 +736,7 @@ export const en = {
   },
   duplicate: {
     title: (count: number): string => (count === 1 ? "A note exists twice" : `${count} notes exist twice`),
-    what: "It was moved while another computer changed or moved it too. If you keep one, the other goes to the trash; a shared one does so for all members.",
+    what: "A move between spaces has left it in two places. If you keep one, the other goes to the trash; a shared one does so for all members.",
     only: "Keep only this",
     trashed: (path: string) => `${path} is in the trash.`,
   },

@@ -4,7 +4,8 @@ from collections import defaultdict
 from dataclasses import dataclass, field
 
 from crdt.store.sources.notes_folders import FileMark
-from daemon.notes.folders.match.evidence import FormerNote, OtherFolder
+from daemon.notes.folders.match.evidence import OtherFolder
+from daemon.notes.folders.plan.states import FormerNote
 
 OWN = ""
 """The name of the folder that asks."""

@@ -6,7 +6,6 @@ replaces the one that has the path now, nor shares again what has left a shared 
 
 from collections.abc import Callable, Sequence
 from contextlib import suppress
-from enum import Enum, auto
 from functools import partial
 from typing import Final
 
@@ -41,21 +40,8 @@ from daemon.notes.folders.note_paths import item_at, numbered_paths
 from daemon.notes.folders.notes_disk import NotesDisk
 from daemon.notes.folders.plan.states import LateSave, Scanned
 from daemon.notes.folders.scan.former_notes import FormerNotes
+from daemon.notes.folders.scan.vault_scan import KeptSave, SaveOutcome
 
-
-class KeptSave(Enum):
-    """What a file at the former path of a moved note is, if it stays in its space."""
-
-    EDIT = auto()
-    """An edit of the former note."""
-    NEW = auto()
-    """A note of its own: the successor is gone, or was moved back."""
-    ERASED = auto()
-    """The former note itself, whose successor was erased. A notice must name it."""
-
-
-type SaveOutcome = KeptSave | str
-"""A text is the path of the successor that has got the save."""
 type ForwardSave = Callable[[Node, Sequence[bytes], bytes], SaveOutcome]
 """Takes a moved node, the contents that its file had from the newest, and the save.
 

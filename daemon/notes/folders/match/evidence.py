@@ -1,17 +1,17 @@
 """Describes what the matcher knows of a vault, beyond the scan of one folder."""
 
-from collections.abc import Callable, Collection, Iterable, Mapping, Sequence, Set
+from collections.abc import Collection, Iterable, Mapping, Sequence, Set
 from posixpath import basename
 from typing import Protocol
 
 import msgspec
 from msgspec.structs import replace
 
-from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.store.sources.departures import Destination
 from crdt.store.sources.notes_folders import BaselineEntry, FileMark
 from daemon.notes.folders.note_paths import item_at
+from daemon.notes.folders.plan.states import FormerNote
 
 
 class OtherFolder(msgspec.Struct, frozen=True):
@@ -30,22 +30,6 @@ class OtherFolder(msgspec.Struct, frozen=True):
 
     def destination(self, path: str) -> Destination:
         return Destination(self.space, self.source, item_at(path), self.marks[path])
-
-
-class FormerNote(msgspec.Struct, frozen=True):
-    """A note that has lately left a path, at which an editor may still save it."""
-
-    key: NodeKey
-    """For a note of the folder's former space, that space's name comes first."""
-    time_ms: int
-    versions: Callable[[], Sequence[bytes]]
-    """Returns the contents that its file had, the newest first."""
-    entry: BaselineEntry | None = None
-    """Its file in this folder."""
-    is_repeated: bool = False
-    """Whether a save at the path was passed on before."""
-    node: Node | None = None
-    """Its node, if it has left this space for another one."""
 
 
 class Vault(Protocol):

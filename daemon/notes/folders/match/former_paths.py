@@ -8,8 +8,8 @@ from msgspec.structs import replace
 from crdt.store.sources.notes_folders import BaselineEntry
 from daemon.formats.markdown.notes import is_note
 from daemon.notes.folders.baseline import Baseline
-from daemon.notes.folders.match.evidence import FormerNote, Vault
-from daemon.notes.folders.plan.states import FileNow, LateSave
+from daemon.notes.folders.match.evidence import Vault
+from daemon.notes.folders.plan.states import FileNow, FormerNote, LateSave
 from daemon.notes.imports.renames import BY_LINES, own_text
 
 _SAME_NOTE: Final = replace(BY_LINES, of=max)

@@ -6,12 +6,12 @@ from enum import Enum, auto
 import msgspec
 
 from crdt.graph.file_modes import READABLE
+from crdt.graph.records import Node
 from crdt.ids import NodeKey
 from crdt.store.sources.departures import Destination
-from crdt.store.sources.notes_folders import FileMark
+from crdt.store.sources.notes_folders import BaselineEntry, FileMark
 from daemon.attachments.described import DescribedFile
 from daemon.notes.folders.baseline import Baseline, KeysByValue
-from daemon.notes.folders.match.evidence import FormerNote
 from daemon.notes.folders.note_paths import folded
 
 
@@ -105,6 +105,22 @@ class FolderNodes:
 
 type Scanned = Mapping[str, FileNow | None]
 """The current state of each path that may have changed; None if there is no file."""
+
+
+class FormerNote(msgspec.Struct, frozen=True):
+    """A note that has lately left a path, at which an editor may still save it."""
+
+    key: NodeKey
+    """For a note of the folder's former space, that space's name comes first."""
+    time_ms: int
+    versions: Callable[[], Sequence[bytes]]
+    """Returns the contents that its file had, the newest first."""
+    entry: BaselineEntry | None = None
+    """Its file in this folder."""
+    is_repeated: bool = False
+    """Whether a save at the path was passed on before."""
+    node: Node | None = None
+    """Its node, if it has left this space for another one."""
 
 
 class LateSave(msgspec.Struct, frozen=True):

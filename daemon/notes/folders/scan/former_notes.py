@@ -32,9 +32,9 @@ from daemon.notes.folders.graph.former_files import (
 )
 from daemon.notes.folders.graph.stale_saves import LATE_MS
 from daemon.notes.folders.in_owner import InOwner
-from daemon.notes.folders.match.evidence import FormerNote
 from daemon.notes.folders.match.former_paths import resembles_any
 from daemon.notes.folders.note_paths import item_at
+from daemon.notes.folders.plan.states import FormerNote
 
 
 class EnclosingVault(msgspec.Struct, frozen=True):

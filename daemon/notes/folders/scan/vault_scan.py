@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
+from enum import Enum, auto
 from functools import partial
 from pathlib import Path
 from posixpath import join
@@ -18,12 +19,11 @@ from crdt.read_model.graph_view import any_node
 from crdt.replica.replica import Replica
 from crdt.store.sources.notes_folders import BaselineEntry, FileMark
 from daemon.formats.markdown.notes import MAX_NOTE_BYTES
-from daemon.notes.folders.apply.late_saves import SaveOutcome
 from daemon.notes.folders.baseline import Baseline
 from daemon.notes.folders.graph.folder_graph import FolderGraph
 from daemon.notes.folders.graph.old_copies import may_be_erased
 from daemon.notes.folders.in_owner import InOwner, in_groups
-from daemon.notes.folders.match.evidence import FormerNote, OtherFolder, identities
+from daemon.notes.folders.match.evidence import OtherFolder, identities
 from daemon.notes.folders.note_paths import is_synced, item_at
 from daemon.notes.folders.notes_disk import NotesDisk, disk_at
 from daemon.notes.folders.plan.actions import (
@@ -32,7 +32,7 @@ from daemon.notes.folders.plan.actions import (
     RemoveNode,
     TakeFile,
 )
-from daemon.notes.folders.plan.states import Scanned
+from daemon.notes.folders.plan.states import FormerNote, Scanned
 from daemon.notes.folders.scan.former_notes import EnclosingVault, FormerNotes
 from daemon.sync.store_and_forward.disk import FolderFaultError
 
@@ -106,6 +106,21 @@ class Neighbour(msgspec.Struct, frozen=True):
     """Returns the paths in its stored baseline. May raise `StoreError`."""
     activity: FolderActivity | None = None
     """None while it is paused."""
+
+
+class KeptSave(Enum):
+    """What a file at the former path of a moved note is, if it stays in its space."""
+
+    EDIT = auto()
+    """An edit of the former note."""
+    NEW = auto()
+    """A note of its own: the successor is gone, or was moved back."""
+    ERASED = auto()
+    """The former note itself, whose successor was erased. A notice must name it."""
+
+
+type SaveOutcome = KeptSave | str
+"""A text is the path of the successor that has got the save."""
 
 
 class OtherSpaces(Protocol):

@@ -7,8 +7,7 @@ import pytest
 from msgspec.structs import replace
 
 from crdt.store.sources.departures import read_pending
-from daemon.notes.folders.apply.late_saves import KeptSave
-from daemon.notes.folders.scan.vault_scan import Neighbour
+from daemon.notes.folders.scan.vault_scan import KeptSave, Neighbour
 from tests.support.replicas.mirrored import with_folders
 
 

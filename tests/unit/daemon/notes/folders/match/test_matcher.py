@@ -10,9 +10,8 @@ from msgspec import structs
 
 from crdt.store.sources.notes_folders import BaselineEntry, content_digest
 from daemon.notes.folders.baseline import Baseline
-from daemon.notes.folders.match.evidence import FormerNote
 from daemon.notes.folders.match.matcher import match
-from daemon.notes.folders.plan.states import FileNow
+from daemon.notes.folders.plan.states import FileNow, FormerNote
 from tests.support.replicas.memory_vault import OWN, File, MemoryVault
 
 NOTES = "abcde"
