@@ -16,6 +16,7 @@ from collections.abc import (
 )
 from functools import partial
 from itertools import filterfalse
+from posixpath import basename
 from types import MappingProxyType
 from typing import Final, NamedTuple
 
@@ -28,6 +29,7 @@ from crdt.graph.commands import (
     RestoreNode,
     Revive,
     SaidItem,
+    TrashMoved,
 )
 from crdt.graph.conflict_copies import original_name
 from crdt.graph.origin import (
@@ -616,7 +618,11 @@ class FolderGraph:
 
         def rename(replica: Replica) -> None:
             items = {e.node: item for e in notes if (item := item_of(replica, e))}
+            if shared := _shared_meanwhile(replica, items):
+                self._source.write(replica, commands=[*map(Revive, shared)])
             commands = [*self._names(replica).renaming(items, with_folder)]
+            # To follow a folder is no edit, so such a node returns to the trash.
+            commands += (TrashMoved(e, shared[e]) for e in shared if e in with_folder)
             with self._source.linker(replica).moving(items):
                 self._source.write(replica, notes, commands=commands)
 
@@ -710,6 +716,21 @@ class FolderGraph:
         return NewNames(
             replica, self._source.notes(replica), self._source.shown, self.wall_ms
         )
+
+
+def _shared_meanwhile(
+    replica: Replica, items: Mapping[NodeKey, str]
+) -> dict[NodeKey, str]:
+    """Return the personal nodes that another computer has moved to a shared space, with
+    that space, while their files went to the folders of `items` here.
+    """
+    nodes = filter(None, (any_node(replica, key) for key in items))
+    return {
+        node.key: space
+        for node in nodes
+        if (space := moved_to(node))
+        if basename(item_in(node.metadata) or "") == basename(items[node.key])
+    }
 
 
 def _is_only_deleted(node: Node) -> bool:

@@ -34,7 +34,7 @@ from daemon.notes.folders.plan.states import (
 def file_moved(known: Known, key: NodeKey, path: str, files: Scanned) -> FileMoved:
     """Return the action for a moved file."""
     node, entry = known.nodes.visible.get(key), known.baseline.entries[key]
-    if node is None:
+    if node is None and known.nodes.absent.get(key) is not Absence.MOVED:
         return FileMoved(key, path, None)
     # Moving a file sets its change time; moving its folder does not.
     is_untouched = (file := files.get(path)) is not None and file.mark == entry.file
@@ -43,6 +43,8 @@ def file_moved(known: Known, key: NodeKey, path: str, files: Scanned) -> FileMov
     item, with_folder = item_at(path), bool(is_left) and not known.has(folder)
     if with_folder:  # the file may not have got the name of its item yet
         item = joined_path(item_at(entry.path), item, entry.item) or item
+    if node is None:
+        return FileMoved(key, path, item, with_folder)
     new = item_after_move(node, entry.item, item, with_folder=with_folder)
     return FileMoved(key, path, new, with_folder)
 
