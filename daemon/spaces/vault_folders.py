@@ -273,7 +273,8 @@ class VaultFolders:
                 return None  # the vault reports it
         async with self._personal.notes_folders.halted_around(str(path)):
             # Until it was halted, the vault may have moved a personal file there.
-            if not files and await asyncio.to_thread(files_to_share, path):
+            present = await asyncio.to_thread(files_to_share, path)
+            if present and not files:
                 return _occupied(vault, record)
             await self._add(space, record, path)
         return None
