@@ -14,7 +14,7 @@ from crdt.graph.ancestry import Ancestry, ancestry_of
 from crdt.graph.origin import is_erased, origin_of
 from crdt.read_model.graph_view import any_node
 from crdt.replica.replica import Replica
-from crdt.store.sources.notes_folders import IGNORED, read_agreed
+from crdt.store.sources.notes_folders import read_agreed
 from daemon.formats.markdown.notes import is_note
 from daemon.notes.folders.graph.first_meetings import past_contents
 from daemon.notes.folders.graph.old_copies import BasedFile
@@ -27,12 +27,13 @@ def personal_ancestries(
 ) -> dict[str, Ancestry]:
     """Return, by relative path, the `Ancestry` of each note below `path` that was
     unshared from `space`. `vault` is the notes folder's row id.
+
+    Ignored notes count too: after an interrupted sharing, the vault ignores all.
     """
     return {
         entry.path.removeprefix(f"{path}/"): found
         for entry in replica.read_store(partial(read_agreed, folder=vault))
-        if entry.path.startswith(f"{path}/") and entry.file != IGNORED
-        if is_note(entry.path)
+        if entry.path.startswith(f"{path}/") and is_note(entry.path)
         if (node := any_node(replica, entry.node)) and (found := ancestry_of(node))
         if found.space == space
     }
