@@ -8,10 +8,11 @@ from msgspec.structs import replace
 
 from crdt.graph.moves import PERSONAL, Move, MoveGraph, NoteRef, recording
 from crdt.graph.origin import has_left
+from crdt.graph.records import Node
 from crdt.ids import NodeKey
-from crdt.read_model.graph_view import any_node, visible_node
+from crdt.read_model.graph_view import visible_node
 from crdt.read_model.moved_notes import count_records, read_moves
-from crdt.read_model.origins import item_key
+from crdt.read_model.origins import item_key, trashed_at
 from crdt.read_model.past.node_past import UNDO_REQUEST, WEEK_MS
 from crdt.replica.replica import Replica
 from crdt.store.database import Connection
@@ -69,7 +70,7 @@ class MoveRecords:
         targets = {key: each.target for key, each in pending.items() if each.target}
         for other, each in spaces.items():
             if places := {
-                key: departure.destination
+                key: (departure.destination, departure.time_ms)
                 for key, departure in pending.items()
                 if departure.destination and key not in targets
             }:
@@ -99,10 +100,14 @@ def _idle_sources(space: RunningSpace) -> set[str]:
 
 
 def _successors(
-    space: str, places: Mapping[NodeKey, Destination], idle: set[str], replica: Replica
+    space: str,
+    places: Mapping[NodeKey, tuple[Destination, int]],
+    idle: set[str],
+    replica: Replica,
 ) -> dict[NodeKey, NoteRef]:
     """Return the nodes that a space has made of some moved files, by their former keys.
 
+    `places` has where each file was found, and when.
     A file may have moved on before it was read, so its stat counts before its path.
     """
     entries = [
@@ -116,13 +121,12 @@ def _successors(
     paired = {each.node for each in entries}
     sources = {each.source for each in replica.read_store(read_notes_folders).values()}
     found: dict[NodeKey, NoteRef] = {}
-    for former, place in places.items():
+    for former, (place, time_ms) in places.items():
         keys = (by_file.get(each) for each in identities(place.item, place.mark))
         node = next(filter(None, (visible_node(replica, e) for e in keys if e)), None)
         is_gone = place.source not in sources  # it was unshared, with its baseline
         if node is None and place.space == space and (is_gone or place.source in idle):
-            find = partial(item_key, source=place.source, item=place.item)
-            at_path = (key := replica.read_store(find)) and any_node(replica, key)
+            at_path = _last_at(replica, place, time_ms)
             is_read = at_path and (
                 at_path.key in paired
                 or has_left(at_path)
@@ -132,6 +136,19 @@ def _successors(
         if node is not None:
             found[former] = NoteRef.of(space, node)
     return found
+
+
+def _last_at(replica: Replica, place: Destination, since_ms: int) -> Node | None:
+    """Return the node at a place, or else the last one that was trashed since a time.
+
+    An earlier one may be the note's own predecessor, if it has come back.
+    """
+    key = replica.read_store(partial(item_key, source=place.source, item=place.item))
+    if key is not None and (node := visible_node(replica, key)):
+        return node
+    find = partial(trashed_at, source=place.source, items=[place.item])
+    later = (e for e in replica.read_store(find) if e.updated_ms >= since_ms)
+    return max(later, key=lambda each: each.updated_ms, default=None)
 
 
 def _apply_records(replica: Replica, moves: Sequence[Move], now_ms: int) -> None:
