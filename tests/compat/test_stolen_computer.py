@@ -102,6 +102,8 @@ def test_a_removal_holds_for_a_member(ending):
     bobs = join_space(laptop, space, bob, "Bob")
     bobs.put_node("plan")
     wait_node(desk, space, "plan")
+    # Only the laptop can introduce the two others.
+    wait_until(lambda: links_in(desk, space) == 2)
     wait_until(lambda: len(devices_in(bob, space)) == 3)
     laptop.stop()
     remove(desk, laptop)
@@ -119,6 +121,11 @@ def test_a_removal_holds_for_a_member(ending):
     bobs.put_node("last")
     wait_node(start(desk), space, "last")
     assert role_in(desk, space) == "admin"
+
+
+def links_in(daemon, space):
+    listed = in_space(daemon, space).get("/v1/devices")["items"]
+    return sum(bool(each["link"]) for each in listed)
 
 
 def devices_in(daemon, space):
