@@ -41,6 +41,10 @@ async def forward_save(
     files = await target.owner.run(partial(_files_of, end.key))
     if not await asyncio.to_thread(all, map(Path.exists, files)):
         return KeptSave.NEW
+    folders = changes.spaces[space].notes_folders.paths
+    is_inside = any(each.is_relative_to(at) for each in files for at in folders)
+    if is_inside and end.space == PERSONAL != space:
+        return KeptSave.NEW  # it is the successor's file, whose folder is shared again
     if not versions or space == PERSONAL or end.space not in (PERSONAL, space):
         return KeptSave.EDIT
     path = await target.owner.run(partial(_merge, target, end.key, versions, saved))
