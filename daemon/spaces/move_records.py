@@ -70,7 +70,7 @@ class MoveRecords:
         targets = {key: each.target for key, each in pending.items() if each.target}
         for other, each in spaces.items():
             if places := {
-                key: (departure.destination, departure.time_ms)
+                key: departure.destination
                 for key, departure in pending.items()
                 if departure.destination and key not in targets
             }:
@@ -100,14 +100,10 @@ def _idle_sources(space: RunningSpace) -> set[str]:
 
 
 def _successors(
-    space: str,
-    places: Mapping[NodeKey, tuple[Destination, int]],
-    idle: set[str],
-    replica: Replica,
+    space: str, places: Mapping[NodeKey, Destination], idle: set[str], replica: Replica
 ) -> dict[NodeKey, NoteRef]:
     """Return the nodes that a space has made of some moved files, by their former keys.
 
-    `places` has where each file was found, and when.
     A file may have moved on before it was read, so its stat counts before its path.
     """
     entries = [
@@ -121,12 +117,12 @@ def _successors(
     paired = {each.node for each in entries}
     sources = {each.source for each in replica.read_store(read_notes_folders).values()}
     found: dict[NodeKey, NoteRef] = {}
-    for former, (place, time_ms) in places.items():
+    for former, place in places.items():
         keys = (by_file.get(each) for each in identities(place.item, place.mark))
         node = next(filter(None, (visible_node(replica, e) for e in keys if e)), None)
         is_gone = place.source not in sources  # it was unshared, with its baseline
         if node is None and place.space == space and (is_gone or place.source in idle):
-            at_path = _last_at(replica, place, time_ms)
+            at_path = _last_at(replica, place)
             is_read = at_path and (
                 at_path.key in paired
                 or has_left(at_path)
@@ -138,17 +134,16 @@ def _successors(
     return found
 
 
-def _last_at(replica: Replica, place: Destination, since_ms: int) -> Node | None:
-    """Return the node at a place, or else the last one that was trashed since a time.
+def _last_at(replica: Replica, place: Destination) -> Node | None:
+    """Return the node at a place, or else the last one that was trashed there.
 
-    An earlier one may be the note's own predecessor, if it has come back.
+    A note that has come back has both its former node and a new one at that place.
     """
     key = replica.read_store(partial(item_key, source=place.source, item=place.item))
     if key is not None and (node := visible_node(replica, key)):
         return node
     find = partial(trashed_at, source=place.source, items=[place.item])
-    later = (e for e in replica.read_store(find) if e.updated_ms >= since_ms)
-    return max(later, key=lambda each: each.updated_ms, default=None)
+    return max(replica.read_store(find), key=lambda e: e.updated_ms, default=None)
 
 
 def _apply_records(replica: Replica, moves: Sequence[Move], now_ms: int) -> None:
