@@ -36,12 +36,12 @@ class Phone(Confidential, frozen=True, array_like=True):
 
 
 class OutboxOutcomes(msgspec.Struct, frozen=True):
-    """What became of the entries without content in an outbox, by their numbers."""
+    """The results of a phone's queued moves, deletions and requests, by number."""
 
     skipped: list[int] = []
-    """Those that no longer fitted the graph, as far as the phone may not know it."""
+    """The outbox entries that were not applied, and that the phone must be told of."""
     steps: dict[int, int] = {}
-    """The undo steps of the latest ones; 0 for one that changed nothing."""
+    """The undo step of each recent outbox entry; 0 if the entry changed nothing."""
 
 
 def read_phones(connection: apsw.Connection) -> list[Phone]:

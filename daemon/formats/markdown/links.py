@@ -192,7 +192,7 @@ def possible_links(target: str, dialect: Dialect) -> list[MarkdownLink]:
 
 
 def likely_links(text: str, dialect: Dialect) -> set[MarkdownLink]:
-    """Return the links of a text, and what only looks like one; faster than `find`."""
+    """Return the links of a text, even those in code. It skips the parse of `find`."""
     found = {
         _wiki_link(match[0], text[match.start() - 1 : match.start()], dialect)
         for match in _WIKI_LINKS.finditer(text)

@@ -109,7 +109,7 @@ class Neighbour(msgspec.Struct, frozen=True):
 
 
 class KeptSave(Enum):
-    """What a file at the former path of a moved note is, if it stays in its space."""
+    """How to take a save at a moved note's former path, if it is not forwarded."""
 
     EDIT = auto()
     """An edit of the former note."""
