@@ -17,6 +17,7 @@ from daemon.core.memory import uncollected
 from fractality_client import platform
 
 with uncollected():  # nothing of this is garbage, so each command starts sooner
+    from daemon.cli.exits import Exit
     from daemon.cli.root import cli
 
 
@@ -31,4 +32,10 @@ def main() -> None:
         from daemon.cli.shells import replace_clicks_completion
 
         replace_clicks_completion()
-    cli.main(prog_name="fractality")
+    try:
+        cli.main(prog_name="fractality")
+    except SystemExit as ending:
+        if ending.code == Exit.INTERRUPTED:
+            # Ctrl-C can leave an object half-built, whose finalizer then fails.
+            sys.unraisablehook = lambda _: None
+        raise
