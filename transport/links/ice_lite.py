@@ -15,7 +15,7 @@ import struct
 from collections.abc import Awaitable, Callable, Mapping
 from contextlib import AsyncExitStack, suppress
 from datetime import UTC, datetime
-from typing import Any, Final
+from typing import Any, Final, override
 
 from aioice import stun
 from cryptography import x509
@@ -113,18 +113,21 @@ class _Call(Ice):
         self.sources: list[_Source] = []
         self.reply: Callable[[bytes], None] = lambda _: None
 
-    def data_received(self, data: bytes, component: int) -> None:
+    def take(self, packet: bytes) -> None:
         if self._queue.qsize() < MAX_WAITING:
-            super().data_received(data, component)
+            self._data_received(packet, 1)
 
+    @override
     async def connect(self) -> None:
         await asyncio.sleep(0)  # aiortc begins to wait for the end
 
+    @override
     async def recvfrom(self) -> tuple[bytes, int]:
         if self._closing or (packet := await self._queue.get()) is None:
             raise ConnectionError
         return packet
 
+    @override
     async def sendto(self, data: bytes, component: int) -> None:
         self.reply(data)
 
@@ -195,7 +198,7 @@ class IceLiteListener(RunningPart):
         if packet[0] > _LAST_STUN_BYTE:  # RFC 7983
             if call is not None:
                 call.reply = lambda data: at.transport.sendto(data, source)
-                call.data_received(packet, 1)
+                call.take(packet)
         elif call is not None or self._may_knock(source[0]):
             with suppress(ValueError, KeyError, struct.error):
                 if answer := self._answer(stun.parse_message(packet), source):

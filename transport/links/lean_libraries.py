@@ -13,7 +13,7 @@ from importlib.util import find_spec
 from types import ModuleType
 from typing import Final
 
-_KNOWN: Final = {"aiortc": "1.18.2", "aioice": "0.16.0"}
+_KNOWN: Final = {"aiortc": "1.19.0", "aioice": "0.17.3"}
 
 
 def has_known_versions() -> bool:

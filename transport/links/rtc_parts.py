@@ -10,7 +10,7 @@ import random
 from collections.abc import Callable
 from contextlib import suppress
 from functools import cached_property
-from typing import Final, cast
+from typing import Final, cast, override
 
 import aioice.ice
 from aioice import TransportPolicy
@@ -50,7 +50,6 @@ ANSWER_SECONDS: Final = 4.0
 REPEATED_QUESTIONS: Final = 3
 """Retries of an unanswered consent check, after 0.5, 1.5 and 3.5 s."""
 _PADDING: Final = " " * 20
-_ask_stun_server: Final = aioice.ice.server_reflexive_candidate
 
 
 def configure_libraries() -> None:
@@ -58,7 +57,7 @@ def configure_libraries() -> None:
 
     They send a lost packet again after 0.25 s instead of 1.
     """
-    aioice.ice.server_reflexive_candidate = _outer_candidate
+    aioice.ice.PAC_TIMEOUT = 0  # a description has all candidates, so none is awaited
     rtcsctptransport.SCTP_RTO_MIN = 0.25  # type: ignore[assignment]  # a float works, too
     rtcsctptransport.SCTP_RTO_INITIAL = 1.0
     for library in ("aioice", "aiortc"):
@@ -80,26 +79,6 @@ class _Padding:
         return await self._protocol.request(request, address)
 
 
-async def _outer_candidate(
-    protocol: aioice.ice.StunProtocol, stun_server: tuple[str, int]
-) -> tuple[aioice.Candidate, None]:
-    """Get our public address by STUN. The request is padded, since a relay sends
-    strangers no more bytes than it got.
-    """
-    padding = cast("aioice.ice.StunProtocol", _Padding(protocol))
-    is_answered = cast("Ice", protocol.receiver).is_stun_answered
-
-    async def give_up() -> None:
-        """Wait no longer for an interface without a route, if another one has one."""
-        await asyncio.sleep(GATHER_SECONDS)
-        await is_answered.wait()
-        raise TimeoutError
-
-    found = await first_answer((_ask_stun_server(padding, stun_server), give_up()))
-    is_answered.set()
-    return cast("tuple[aioice.Candidate, None]", found)  # `give_up` returns nothing
-
-
 class Ice(aioice.ice.Connection):
     """ICE with a time limit for gathering; uses loopback if there is no network."""
 
@@ -109,10 +88,11 @@ class Ice(aioice.ice.Connection):
     """Whether a slow STUN server is worth waiting for."""
 
     @cached_property
-    def is_stun_answered(self) -> asyncio.Event:
+    def _is_stun_answered(self) -> asyncio.Event:
         return asyncio.Event()
 
-    def data_received(self, data: bytes, component: int) -> None:
+    @override
+    def _data_received(self, data: bytes, component: int) -> None:
         """Pass a packet to `take_packet` if none is queued; else queue it. Drop empty
         ones.
 
@@ -127,30 +107,62 @@ class Ice(aioice.ice.Connection):
             except Exception:  # noqa: BLE001  # as in the task, it ends the connection
                 self._queue.put_nowait(None)
                 return
-        super().data_received(data, component)
+        super()._data_received(data, component)
 
-    async def gather_candidates(self) -> None:
+    @override
+    async def gather_candidates(
+        self, on_candidate: Callable[[aioice.Candidate | None], None] | None = None
+    ) -> None:
         """Gather candidates; there are none if no file descriptor is free."""
         with suppress(OSError):
-            await super().gather_candidates()
+            await super().gather_candidates(on_candidate)
 
-    async def get_component_candidates(
-        self,
-        component: int,
-        addresses: list[str],
-        timeout: int = 0,  # noqa: ASYNC109 - as it is in aioice
-    ) -> list[aioice.Candidate]:
-        """Return the candidates found within `timeout`, or within our own limit."""
+    @override
+    async def _gather_host_candidates(
+        self, component: int, addresses: list[str]
+    ) -> None:
         if not addresses and self._transport_policy is TransportPolicy.ALL:
             addresses = ["127.0.0.1"]
-        if self.turn_server is not None:
-            seconds = GATHER_WITH_TURN_SECONDS
-        else:
-            seconds = SLOW_STUN_SECONDS if self.needs_stun else GATHER_SECONDS
-        return await super().get_component_candidates(
-            component, addresses, timeout or seconds
-        )
+        await super()._gather_host_candidates(component, addresses)
 
+    @override
+    async def _gather_relayed_candidate(
+        self, component: int, turn_server: tuple[str, int]
+    ) -> None:
+        async with asyncio.timeout(GATHER_WITH_TURN_SECONDS):
+            await super()._gather_relayed_candidate(component, turn_server)
+
+    @override
+    async def _gather_server_reflexive_candidate(
+        self, protocol: aioice.ice.StunProtocol, stun_server: tuple[str, int]
+    ) -> None:
+        """Get our public address by STUN. The request is padded, since a relay sends
+        strangers no more bytes than it got.
+        """
+        gather = super()._gather_server_reflexive_candidate
+
+        async def ask() -> bool:
+            await gather(
+                cast("aioice.ice.StunProtocol", _Padding(protocol)), stun_server
+            )
+            self._is_stun_answered.set()
+            return True
+
+        async def give_up() -> bool:
+            """Wait no longer for an interface without a route, if another has one."""
+            await asyncio.sleep(GATHER_SECONDS)
+            return await self._is_stun_answered.wait()
+
+        async with asyncio.timeout(self._stun_seconds):
+            await first_answer((ask(), give_up()))
+
+    @property
+    def _stun_seconds(self) -> int:
+        if self.turn_server is not None:
+            return GATHER_WITH_TURN_SECONDS
+        return SLOW_STUN_SECONDS if self.needs_stun else GATHER_SECONDS
+
+    @override
     async def connect(self) -> None:
         """Connect to the peer; raises `ConnectionError` on failure or after closing."""
         await super().connect()
@@ -161,7 +173,8 @@ class Ice(aioice.ice.Connection):
             await asyncio.wait([consent])
             raise ConnectionError
 
-    async def query_consent(self) -> None:
+    @override
+    async def _query_consent(self) -> None:
         """Ask the peer whether it is there (RFC 7675), and close if it is not.
 
         aioice takes 32 s to notice that, and takes a late answer for none.
@@ -181,7 +194,7 @@ class Ice(aioice.ice.Connection):
             async with asyncio.timeout(ANSWER_SECONDS):
                 for pair in self._nominated.values():
                     await pair.protocol.request(
-                        self.build_request(pair, nominate=False),
+                        self._build_request(pair, nominate=False),
                         pair.remote_addr,
                         integrity_key=key,
                         retransmissions=REPEATED_QUESTIONS,
@@ -205,6 +218,7 @@ class Certificate(RTCCertificate):
     OpenSSL 4.1 would offer DTLS 1.3, whose records `Dtls` does not read directly.
     """
 
+    @override
     def _create_ssl_context(
         self, srtp_profiles: list[SRTPProtectionProfile]
     ) -> SSL.Context:
@@ -217,7 +231,6 @@ class Dtls(RTCDtlsTransport):
     """DTLS with access to the keying material, and with faster reading."""
 
     _is_handshake_over = False
-    _read_packets = 0
 
     def exporter(self) -> bytes:
         """Return 32 bytes that only the two ends of this connection can derive."""
@@ -232,8 +245,9 @@ class Dtls(RTCDtlsTransport):
             self._ssl.get_shutdown() & SSL.RECEIVED_SHUTDOWN
         )
 
+    @override
     async def _recv_next(self) -> None:
-        """Read a packet; after the handshake, skip the work that only it needs."""
+        """Read packets; after the handshake, skip the work that only it needs."""
         if not self._is_handshake_over:
             await super()._recv_next()
             self._is_handshake_over = (
@@ -245,10 +259,8 @@ class Dtls(RTCDtlsTransport):
             if self._is_handshake_over and isinstance(ice, Ice):
                 ice.take_packet = self._take_packet
             return
-        self._read_packets += 1
-        if self._read_packets % MAX_READ_PACKETS == 0:
-            await asyncio.sleep(0)
-        await self._read(await self.transport._recv())  # noqa: SLF001 - as aiortc does
+        for _ in range(MAX_READ_PACKETS):
+            await self._read(await self.transport._recv())  # noqa: SLF001 - as aiortc does
 
     def _take_packet(self, data: bytes) -> bool:
         """Process a packet now if it is DTLS application data; return whether
@@ -274,6 +286,7 @@ class Dtls(RTCDtlsTransport):
         if self._data_receiver is not None:
             await self._data_receiver._handle_data(plain)  # noqa: SLF001 - the same
 
+    @override
     async def _send_data(self, data: bytes) -> None:
         """Send data; raises `ConnectionError` also while the connection closes."""
         try:
@@ -301,6 +314,7 @@ class Sctp(RTCSctpTransport):
         self._misbehaved = misbehaved
         self._ignores_input = False
 
+    @override
     async def _send_chunk(
         self, chunk: rtcsctptransport.Chunk, verification_tag: int | None = None
     ) -> None:
@@ -309,6 +323,7 @@ class Sctp(RTCSctpTransport):
         with suppress(ConnectionError):
             await super()._send_chunk(chunk, verification_tag)
 
+    @override
     async def _receive_data_chunk(self, chunk: rtcsctptransport.DataChunk) -> None:
         if self._ignores_input:
             return
@@ -319,6 +334,15 @@ class Sctp(RTCSctpTransport):
         if self._advertised_rwnd <= 0 and not self._sack_ranges:
             self._refuse()  # nothing is missing, so one message fills the window
 
+    @override
+    async def _receive_ordered_messages(
+        self, inbound_stream: rtcsctptransport.InboundStream
+    ) -> None:
+        """Deliver messages without a pause, which `Dtls._take_packet` cannot make."""
+        for message in inbound_stream.pop_messages():
+            await self._receive_message(message)
+
+    @override
     async def _receive(self, stream_id: int, pp_id: int, data: bytes) -> None:
         if self._ignores_input:
             return

@@ -18,7 +18,7 @@ import time
 from collections import deque
 from collections.abc import Sequence
 from contextlib import suppress
-from typing import Any, Final
+from typing import Any, Final, override
 
 import aioice.ice
 from aioice.ice import StunProtocol
@@ -65,6 +65,7 @@ def use_eager_sockets() -> None:
 class EagerProtocol(StunProtocol):
     """Reads all waiting datagrams at once, not one for each turn of the event loop."""
 
+    @override
     def datagram_received(self, data: bytes | str, addr: tuple[Any, ...]) -> None:
         """Handle a datagram and all others that wait on the socket."""
         self._take(data, addr)
@@ -85,7 +86,7 @@ class EagerProtocol(StunProtocol):
 
     def _take(self, data: bytes | str, addr: tuple[Any, ...]) -> None:
         if isinstance(data, bytes) and data and data[0] > 3:  # not STUN (RFC 7983)
-            self.receiver.data_received(data, self.local_candidate.component)
+            self.receiver._data_received(data, self.local_candidate.component)
         else:
             super().datagram_received(data, addr)
 
@@ -127,6 +128,7 @@ class FastSctp(Sctp):
         self._gaps: dict[int, int] = {}
         """Runs of chunks that arrived after a lost one: first number and length."""
 
+    @override
     async def _send_sack(self) -> None:
         """Acknowledge at once after losses, duplicates or many packets, else soon."""
         self._sack_needed = False
@@ -164,6 +166,7 @@ class FastSctp(Sctp):
             self._delayed.cancel()
             self._delayed = None
 
+    @override
     def _data_channel_send(self, channel: RTCDataChannel, data: bytes | str) -> None:
         """Send a short message at once; aiortc would begin a task for it.
 
@@ -174,14 +177,16 @@ class FastSctp(Sctp):
             return
         channel._addBufferedAmount(len(data))
         message = OutboundMessage(channel=channel, protocol=BINARY, user_data=data)
-        self._data_channel_queue.append(message)
+        self._data_channel_enqueue(message)
         with suppress(StopIteration):  # it never waits
             self._data_channel_flush(now=time.monotonic()).send(None)
 
+    @override
     async def _receive_data_chunk(self, chunk: DataChunk) -> None:
         self._is_last_small = len(chunk.user_data) < USERDATA_MAX_LENGTH
         await super()._receive_data_chunk(chunk)
 
+    @override
     async def _send_chunk(
         self, chunk: Chunk, verification_tag: int | None = None
     ) -> None:
@@ -195,6 +200,7 @@ class FastSctp(Sctp):
             chunk = _WithSack(chunk, self._last_received_tsn, self._advertised_rwnd)
         await super()._send_chunk(chunk, verification_tag)
 
+    @override
     async def _receive_sack_chunk(self, chunk: SackChunk) -> None:
         """Remove acknowledged chunks from the queue, and send more."""
         if uint32_gt(self._last_sacked_tsn, chunk.cumulative_tsn):
@@ -264,11 +270,13 @@ class FastSctp(Sctp):
             self._losses.answered(seconds, now)
         return sum(done._book_size for done in arrived)
 
+    @override
     def _flight_size_increase(self, chunk: DataChunk) -> None:
         if not chunk._in_flight:
             self._needed_room += chunk._book_size + RECEIVE_CHUNK_OVERHEAD
         super()._flight_size_increase(chunk)
 
+    @override
     def _flight_size_decrease(self, chunk: DataChunk) -> None:
         if chunk._in_flight:
             self._needed_room -= chunk._book_size + RECEIVE_CHUNK_OVERHEAD
@@ -285,7 +293,8 @@ class FastSctp(Sctp):
                 self._partial_bytes_acked = 0
                 self._fast_recovery_exit = self._sent_queue[-1].tsn
 
-    def _update_rto(self, R: float) -> None:  # noqa: N803 - aiortc's name
+    @override
+    def _update_rto(self, R: float) -> None:
         """Update the retransmission timeout, keeping a margin over the RTT."""
         super()._update_rto(R)
         self._rto = max(self._rto, (self._srtt or 0.0) + LATE_SECONDS)
@@ -306,11 +315,13 @@ class FastSctp(Sctp):
                 self._cwnd += USERDATA_MAX_LENGTH
         self._cwnd = min(self._cwnd, MAX_WINDOW_BYTES)
 
+    @override
     def _t3_expired(self) -> None:
         """Handle the retransmission timeout: resend all unacknowledged chunks."""
         super()._t3_expired()
         self._lost = deque(each for each in self._sent_queue if not each._acked)
 
+    @override
     async def _transmit(self, *, now: float, window_probe: bool = False) -> None:
         """Send as much as the congestion window allows, retransmissions first."""
         if self._association_state is AssociationState.CLOSED:
@@ -334,6 +345,7 @@ class FastSctp(Sctp):
             if chunk is self._sent_queue[0]:
                 self._t3_restart()
 
+    @override
     def _set_association_state(self, state: AssociationState) -> None:
         if state is AssociationState.CLOSED:
             self._note_acknowledged()

@@ -41,8 +41,8 @@ APP = "https://notes.example.org/"
 class LoopbackIce(Ice):
     """Sends from loopback only."""
 
-    async def get_component_candidates(self, component, addresses, timeout=0):  # noqa: ASYNC109
-        return await super().get_component_candidates(component, ["127.0.0.1"])
+    async def _gather_host_candidates(self, component, addresses):
+        await super()._gather_host_candidates(component, ["127.0.0.1"])
 
 
 def fingerprint(certificate: Any) -> str:

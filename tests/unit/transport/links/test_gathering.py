@@ -4,7 +4,7 @@ import asyncio
 
 from aioice import stun
 
-from transport.links.rtc_parts import GATHER_SECONDS, Ice, configure_libraries
+from transport.links.rtc_parts import GATHER_SECONDS, Ice
 
 
 class SlowStun(asyncio.DatagramProtocol):
@@ -16,20 +16,21 @@ class SlowStun(asyncio.DatagramProtocol):
     def datagram_received(self, data, source):
         asked = stun.parse_message(data).transaction_id
         reply = stun.Message(stun.Method.BINDING, stun.Class.RESPONSE, asked)
-        reply.attributes["XOR-MAPPED-ADDRESS"] = source
+        reply.attributes["XOR-MAPPED-ADDRESS"] = "127.0.0.2", 4000
         later = asyncio.get_running_loop().call_later
         later(GATHER_SECONDS + 0.1, self.transport.sendto, bytes(reply), source)
 
 
-async def test_a_slow_stun_answer_is_used() -> None:
+async def test_a_slow_stun_answer_is_used(monkeypatch) -> None:
     """Without it, an offer through ntfy has no address for other networks."""
-    configure_libraries()
+    monkeypatch.setattr("aioice.ice.get_host_addresses", lambda **_: [])
     server, _ = await asyncio.get_running_loop().create_datagram_endpoint(
         SlowStun, ("127.0.0.1", 0)
     )
     ice = Ice(ice_controlling=True, stun_server=server.get_extra_info("sockname"))
     try:
-        found = await ice.get_component_candidates(1, ["127.0.0.1"])
+        await ice.gather_candidates()
+        found = ice.local_candidates
     finally:
         await ice.close()
         server.close()
