@@ -275,6 +275,21 @@ def person(roster: Roster, author: AuthorKey) -> Member | None:
     return roster.member(device_id(author))
 
 
+def void_inviter(roster: Roster, author: AuthorKey) -> DeviceId | None:
+    """Return the member to whom a person's void invitation goes back; None for a
+    present or former member, and for a stranger.
+    """
+    inviters = {
+        device_id(each.body.public_key): each.author
+        for each in (roster.statements if roster.void else ())
+        if isinstance(each.body, Add) and each.hash in roster.void
+    }
+    found, invited = None, device_id(author)
+    while invited not in roster.members and invited in inviters:
+        found = invited = inviters.pop(invited)
+    return found
+
+
 def aliases(roster: Roster) -> dict[AuthorKey, str]:
     """Return the names to show for all present and former members.
 

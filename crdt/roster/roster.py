@@ -248,6 +248,18 @@ class Roster:
         )
         return [*dict.fromkeys(authors)]
 
+    def removed_with(self, device: DeviceId) -> DeviceId:
+        """Return the member whose removal has excluded a former member: that one
+        itself, or the inviter with whose removal its addition became void.
+        """
+        member, seen = self.members.get(device), set[DeviceId]()
+        while member and member.is_removed and member.device not in seen:
+            if member.has_left or self.removers(member.device):
+                return member.device
+            seen.add(member.device)
+            member = self.members.get(member.inviter) if member.inviter else None
+        return device
+
     @property
     def removals_by_phrase(self) -> list[Statement]:
         """The removals that needed a recovery phrase, also void ones."""

@@ -30,6 +30,7 @@ from crdt.roster.circle_roster import (
     person,
     reading_relay,
     remove_person,
+    void_inviter,
     vouch,
 )
 from crdt.store.circles.circles import (
@@ -129,6 +130,10 @@ class Circle:
         """Whether this person is a member now."""
         member = person(self.records.roster, self.records.author)
         return not self._has_left and (member is None or not member.is_removed)
+
+    @property
+    def has_void_invitation(self) -> bool:
+        return void_inviter(self.records.roster, self.records.author) is not None
 
     @property
     def own(self) -> OwnCircle:

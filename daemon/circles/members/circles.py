@@ -247,6 +247,8 @@ class Circles(RunningPart, MeshListener):
         refuse_direction_controls(alias or "", "alias")
         parsed = parse_ticket(ticket)
         known = self._circles.get(parsed.circle)
+        if known is not None and known.is_active and known.has_void_invitation:
+            known = None
         if known is not None and known.is_active:
             raise ConflictError(
                 Message(
@@ -276,6 +278,9 @@ class Circles(RunningPart, MeshListener):
     async def _enter(self, joined: JoinedCircle) -> Circle:
         """Store and open a circle that this person has just joined."""
         circle = await self._begin(joined.founding, joined.membership)
+        # After a void invitation the circle is open already, and lacks the new one.
+        statements = [each.encoded for each in joined.membership.roster.statements]
+        await circle.records.keep(ItemKind.STATEMENT, statements)
         circle.participation.note_joined()
         circle.participation.receive_own_cards((joined.card,))
         await circle.records.keep(ItemKind.CARD, joined.provisioning.cards)

@@ -7,7 +7,7 @@ Specification: docs/protocol/signalling.md, "Introduction in a circle".
 
 Rule: cards and statements are signed, so anybody may deliver them. Only present and
 former members get an answer. Former ones and removed devices get only the statements up
-to their removal.
+to their removal. Whoever has a void invitation gets those up to the inviter's removal.
 """
 
 from collections.abc import Callable
@@ -24,7 +24,7 @@ from crdt.ids import DeviceId
 from crdt.keys.crypto import open_sealed, seal_to
 from crdt.roster.circle_devices import DeviceRemovals
 from crdt.roster.circle_keys import CircleIdentity
-from crdt.roster.circle_roster import is_present, person
+from crdt.roster.circle_roster import is_present, person, void_inviter
 from daemon.circles.members.directory import KnownDevice
 from daemon.circles.records.records import CircleRecords
 from daemon.sync.connections.shown_statements import (
@@ -106,9 +106,12 @@ class CircleIntroductions:
         try:
             asked = read_msgpack(_DECODER, self._opened(_ASKED, sealed), COMPLAINT)
             card = decode_card(asked.card)
-            roster, is_of_circle = self._records.roster, card.circle == self._who.circle
-            member = person(roster, card.author) if is_of_circle else None
-            if member is None or not self._may_answer():
+            if card.circle != self._who.circle or not self._may_answer():
+                return None
+            roster = self._records.roster
+            inviter = void_inviter(roster, card.author)
+            member = roster.member(inviter) if inviter else person(roster, card.author)
+            if member is None or (inviter and not member.is_removed):
                 return None
             verify_card(card)
             removal = DeviceRemovals(roster).find(

@@ -14,6 +14,7 @@ from crdt.roster.circle_roster import (
     circle_preset,
     founding_of,
     person,
+    void_inviter,
 )
 from crdt.roster.rules import Member
 from daemon.circles.members.open_sharing import OpenSharing
@@ -135,6 +136,7 @@ def circle_health(
         Facts(
             has_left=is_left,
             is_removed=own is not None and own.is_removed,
+            has_void_invitation=bool(void_inviter(records.roster, records.author)),
             is_device_removed=participation.is_removed,
             is_paused=participation.is_paused,
             others=len(records.members - {records.author}),

@@ -54,6 +54,7 @@ class Facts(msgspec.Struct, frozen=True):
 
     has_left: bool = False
     is_removed: bool = False
+    has_void_invitation: bool = False
     is_device_removed: bool = False
     is_paused: bool = False
     others: int = 0
@@ -156,6 +157,19 @@ def _of_this_person(facts: Facts) -> HealthReport | None:
                 "circle_sync.removed.fix",
                 "Your own notes stay as they are; the members drop what you published."
                 " You cannot join it again.",
+            ),
+        )
+    if facts.has_void_invitation:
+        return HealthReport(
+            CircleHealth.ALONE,
+            Message(
+                "circle_sync.void_invitation",
+                "your invitation does not count: its author was removed meanwhile, or"
+                " the circle is full",
+            ),
+            Message(
+                "circle_sync.void_invitation.fix",
+                "Ask a member for a new invitation, and join again.",
             ),
         )
     if facts.is_device_removed:

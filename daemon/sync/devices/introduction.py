@@ -153,7 +153,7 @@ class Introductions:
         encoded = lacking(
             roster.statements,
             frozenset(asked.heads),
-            device if member.is_removed else None,
+            roster.removed_with(device) if member.is_removed else None,
         )
         return seal_to(member.hpke_key, _ANSWERED + device, encoded)
 

@@ -70,7 +70,7 @@ test("what comes by itself is no trouble", () => {
   const told = (more: Partial<DeviceDocument>) => Object.values(standingOf(device("Phone", more), en));
   assert.deepEqual(told(joined), ["Syncing for the first time", false]);
   assert.deepEqual(told({ safe: false, pending_out: 2 }), ["Syncing 2 changes", false]);
-  assert.deepEqual(told({ ...joined, ...connecting, fix: "Start it." }), ["Waiting for its first sync", false]);
+  assert.deepEqual(told({ ...joined, ...connecting, fix: "Start it." }), ["Not synced with this computer yet", false]);
   assert.deepEqual(told({ safe: false, pending_out: 2, ...connecting }), ["Missing 2 changes", true]);
   const { main, more } = newsOf([here, device("Phone", joined)], en);
   assert.deepEqual([main, more], ["Everything is only on this device.", "Phone is syncing for the first time."]);

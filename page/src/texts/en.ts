@@ -558,8 +558,8 @@ export const en = {
     severalGet: (count: number) => `${upper(inWords(count))} other devices are syncing.`,
     getsAll: (name: string) => `${name} is syncing for the first time.`,
     getsAllShort: "Syncing for the first time",
-    awaitsAll: (name: string) => `${name} is waiting for its first sync.`,
-    awaitsAllShort: "Waiting for its first sync",
+    awaitsAll: (name: string) => `${name} has not synced with this computer yet.`,
+    awaitsAllShort: "Not synced with this computer yet",
     isGetting: (name: string, count: number) => `${name} is syncing ${changes(count)}.`,
     thisLacks: (count: number) => `This device is still missing ${changes(count)}.`,
     files: {

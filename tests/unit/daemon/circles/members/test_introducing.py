@@ -78,6 +78,30 @@ async def test_who_was_removed_learns_of_it_and_of_nothing_after_it(
         await until(there.participation.ended.is_set)
 
 
+async def test_who_was_invited_by_a_removed_member_can_join_again(folder: Path) -> None:
+    """The removal makes the invitation void, and names only the inviter."""
+    async with homes(folder, "ada", "ben", "cleo") as (ada, ben, cleo):
+        here, there = await joined(ada, ben)
+        third = await cleo.circles.join(await ticket(there), "cleo")
+        await until(lambda: third.participation.card is not None)
+        cards = [each.content for each in here.records.sets.cards]
+        await third.records.keep(ItemKind.CARD, cards)
+        await until(lambda: device(here) in third.participation.known)
+        await here.remove(there.records.author)
+        statements = [each.encoded for each in third.records.roster.statements]
+        await here.records.keep(ItemKind.STATEMENT, statements)
+        assert third.records.author in third.records.members
+
+        await introduce(third, ada, here)
+
+        assert third.records.members == {here.records.author}
+        assert "invitation does not count" in third.overview().cause
+        assert await cleo.circles.join(await ticket(here), "cleo") is third
+        assert third.records.members == here.records.members
+        assert len(here.records.members) == 2
+        assert third.records.membership.present_epoch is not None
+
+
 async def test_a_member_whose_card_was_lost_is_known_again(folder: Path) -> None:
     """It is shown what it lacks, too."""
     async with homes(folder, "ada", "ben", "cleo") as (ada, ben, cleo):

@@ -9,6 +9,7 @@ from typing import Final
 
 import msgspec
 import pytest
+from msgspec.structs import replace
 
 from crdt.errors import MalformedError, PeerError
 from crdt.ids import DeviceId
@@ -16,11 +17,16 @@ from crdt.keys.crypto import open_sealed, seal_to
 from crdt.keys.device_names import SealedName, open_name
 from crdt.keys.identity import new_identity
 from crdt.replica.replica import Replica
-from crdt.roster.authoring import remove, remove_by_phrase, rename
+from crdt.roster.authoring import add, remove, remove_by_phrase, rename
 from crdt.roster.membership import RosterChange
 from crdt.roster.roster import Roster
-from crdt.roster.statement import decode_statement, sign_statement, statement_hash
-from crdt.roster.statement_kinds import Enrol, Remove, Rename
+from crdt.roster.statement import (
+    apply_for,
+    decode_statement,
+    sign_statement,
+    statement_hash,
+)
+from crdt.roster.statement_kinds import Enrol, Remove, Rename, Role
 from crdt.vectors import EMPTY_CHAIN
 from daemon.core.clocks import Clocks
 from daemon.core.writer.owner import Owner
@@ -85,13 +91,19 @@ class Party:
 
 @asynccontextmanager
 async def parties(*rosters: Sequence[int]) -> AsyncIterator[list[Party]]:
-    """Run device 0, 1 and so on, each with the members that it knows of."""
+    """Run device 0, 1 and so on, each with the members that it knows of.
+
+    One that knows nobody has no enrolment, and has to be added.
+    """
     async with AsyncExitStack() as stack:
         folder = stack.enter_context(scratch_folder())
         found: list[Party] = []
         for number, members in enumerate(rosters):
             known = tuple(map(identity, members))
-            device = Device(folder / str(number), number, members=known)
+            own = None if known else replace(identity(number), enrolment=b"")
+            device = Device(
+                folder / str(number), number, members=known, own_identity=own
+            )
             replica = stack.enter_context(device.running(clean=False))
             told: list[RosterChange] = []
             owner = Owner(partial(_same, replica), lambda: START_MS, lambda: 0, print)
@@ -275,6 +287,26 @@ async def test_a_removed_device_learns_of_it_and_of_nothing_after_it() -> None:
         bodies = [type(each.body) for each in phone.replica.roster.statements]
         assert Remove in bodies
         assert Rename not in bodies
+
+
+async def test_a_device_learns_that_its_inviter_was_removed() -> None:
+    """Its addition is void. It would dial the members for ever, without an answer."""
+    async with parties((0, 1), (0, 1), ()) as (laptop, lost, new):
+        applicant = apply_for(new.device.identity, SPACE_KEYS.space)
+        inviter = lost.device.identity
+        addition = add(lost.replica.roster, inviter, SPACE_KEYS, applicant, Role.ADMIN)
+        lost.say(addition)
+        statements = [each.encoded for each in lost.replica.roster.statements]
+        new.replica.receive_statements(statements, START_MS)
+        laptop.say(removal(laptop, lost))
+        laptop.say(addition)
+        renamed(laptop, "new")
+        assert new.id in new.replica.roster.ranked
+
+        await introduce(new, laptop)
+
+        assert new.replica.roster.ranked == (laptop.id,)
+        assert Rename not in [type(e.body) for e in new.replica.roster.statements]
 
 
 async def test_who_is_in_step_is_shown_nothing() -> None:
