@@ -6,6 +6,7 @@ from functools import partial
 from typing import Final
 
 from crdt.graph.ancestry import Ancestry, ancestry_of, erased_ancestry
+from crdt.graph.erasure import last_incarnations
 from crdt.graph.lineages import (
     LINEAGE_RECORDS,
     Lineage,
@@ -44,7 +45,7 @@ class SpaceMarks:
         """It rises with each new entry."""
         self.revived: frozenset[NoteRef] = frozenset()
         """The notes that left for another space, and were visible afterwards."""
-        self.erased: frozenset[NodeKey] = frozenset()
+        self.erased: Mapping[NodeKey, NoteRef] = {}
         """The nodes that were erased by a device which knew of no move."""
         self.unshared: Mapping[NoteRef, tuple[Ancestry, int]] = {}
         """The notes that an unsharing has made, each with the time."""
@@ -62,7 +63,11 @@ class SpaceMarks:
         notes = {NoteRef.of(self._space, each): each for each in nodes}
         visible = {e: node for e, node in notes.items() if node.deleted_ms is None}
         revived = {e for e, node in visible.items() if has_left(node)} - self.revived
-        erased = {each.key for each in nodes if was_erased_unaware(each)} - self.erased
+        erased = {
+            each.key: NoteRef(self._space, each.key, last_incarnations(each))
+            for each in nodes
+            if was_erased_unaware(each) and each.key not in self.erased
+        }
         unshared = {
             note: (ancestry, node.updated_ms)
             for note, node in notes.items()
@@ -72,7 +77,10 @@ class SpaceMarks:
         }
         count = replica.read_store(partial(count_records, field=LINEAGE_RECORDS))
         if revived or erased or unshared or count != self._records:
-            self.revived, self.erased = self.revived | revived, self.erased | erased
+            self.revived, self.erased = (
+                self.revived | revived,
+                {**self.erased, **erased},
+            )
             self.unshared, self._records = {**self.unshared, **unshared}, count
             read = partial(read_records, field=LINEAGE_RECORDS, kind=LineageRecord)
             self.records = replica.read_store(read)
@@ -172,7 +180,8 @@ class PersonLineages:
         ]
         notes = {note for each in moves for note in (each.source, each.target)}
         notes.update(note for note, _, _ in tagged)
-        notes.update(*(each.revived for each in self.marks.values()))
+        for marks in self.marks.values():
+            notes.update(marks.revived, marks.erased.values())
         known, keys = {tag for _, tags, _ in tagged for tag in tags}, _keys(spaces)
         tagged += (
             (note, sorted(tags), 0)
