@@ -40,6 +40,7 @@ from daemon.notes.folders.disk.errors import (
     PASSING_MS,
     NoteChangedError,
 )
+from daemon.notes.folders.graph import joining
 from daemon.notes.folders.graph.folder_graph import FolderGraph
 from daemon.notes.folders.kinds.attachments import AttachmentHandler
 from daemon.notes.folders.kinds.editor_files import EditorFileHandler
@@ -281,7 +282,7 @@ class FolderCycle:
             inode = self._disk.check()
             if self._graph.ledger is not None:
                 self._graph.ledger.inode = inode
-            self.is_behind = self._may_wait and self._graph.is_behind()
+            self.is_behind = self._may_wait and joining.waits_for_changes(self._graph)
             if self.is_behind:
                 return _BEHIND_MS
             has_new_rules = self._disk.ignore.follow(self._deps.awake_ms())
@@ -346,7 +347,7 @@ class FolderCycle:
         self._guard.gone = None
         self._disk.settings.follow(self._graph.share_settings)
         self._withhold_unknown()
-        self._graph.join(self._disk, self._vault().elsewhere)
+        joining.join(self._graph, self._disk, self._vault().elsewhere)
         stored = self._graph.load()
         # If only the ignore rules have changed, the ledger and the nodes are current.
         is_running = self._is_begun
@@ -379,7 +380,7 @@ class FolderCycle:
             return
         last = self._graph.ledger.last if self._graph.ledger else None
         if self._disk.ignore.rules.has_patterns or (last and last.has_ignored):
-            for path in self._graph.unknown(self._disk):
+            for path in joining.unknown_files(self._graph, self._disk):
                 ignored.note(path)
         ignored.record.is_outdated, ignored.is_unsaved = False, True
 

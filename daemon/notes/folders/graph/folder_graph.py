@@ -5,15 +5,7 @@ The methods are called in the cycle's thread. They pass their work to the writer
 devices know it, and "agreed" refers to a file's baseline entry.
 """
 
-from collections.abc import (
-    Callable,
-    Collection,
-    Container,
-    Iterable,
-    Mapping,
-    Sequence,
-    Set,
-)
+from collections.abc import Callable, Collection, Container, Iterable, Mapping, Sequence
 from functools import partial
 from itertools import filterfalse
 from posixpath import basename
@@ -45,7 +37,6 @@ from crdt.graph.origin import (
 from crdt.graph.records import Metadata, Node
 from crdt.ids import NodeKey, shard_of
 from crdt.read_model.graph_view import any_node, visible_node
-from crdt.read_model.origins import item_keys
 from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.replica.replica import Replica
 from crdt.store.database import Connection
@@ -53,7 +44,6 @@ from crdt.store.migrations.agreed_files import convert_agreed_files
 from crdt.store.sources.departures import Departure, Destination
 from crdt.store.sources.ignored_files import write_ignore_record
 from crdt.store.sources.notes_folders import (
-    IGNORED,
     BaselineEntry,
     FileMark,
     NotesFolder,
@@ -63,7 +53,7 @@ from crdt.store.sources.notes_folders import (
     update_notes_folder,
 )
 from daemon.attachments.editor_files import is_editor_key
-from daemon.formats.markdown.notes import MAX_NOTE_BYTES, is_note
+from daemon.formats.markdown.notes import is_note
 from daemon.formats.records import ExportedNode
 from daemon.notes.folders.baseline import Baseline
 from daemon.notes.folders.disk.ignored_files import IgnoredFiles
@@ -74,14 +64,12 @@ from daemon.notes.folders.graph.attachment_intake import AttachmentIntake
 from daemon.notes.folders.graph.attachment_nodes import AttachmentNodes
 from daemon.notes.folders.graph.departures import (
     Edit,
-    NewPath,
     Successors,
     departure_of,
     trashing,
     version_of,
 )
 from daemon.notes.folders.graph.editor_entries import EditorEntries
-from daemon.notes.folders.graph.exported_thoughts import adopt_exported
 from daemon.notes.folders.graph.file_contents import RenderedFile
 from daemon.notes.folders.graph.file_intake import FileIntake
 from daemon.notes.folders.graph.folder_source import FolderSource
@@ -89,13 +77,9 @@ from daemon.notes.folders.graph.listed_folders import ListedFolders
 from daemon.notes.folders.graph.namesakes import Namesakes
 from daemon.notes.folders.graph.note_names import NewNames
 from daemon.notes.folders.graph.planned_writes import PlannedWrites
-from daemon.notes.folders.graph.resuming import Resumption, is_behind
 from daemon.notes.folders.in_owner import InOwner, in_groups
-from daemon.notes.folders.ledger.frames import LedgerFrame
 from daemon.notes.folders.ledger.ledger import FolderLedger
-from daemon.notes.folders.match.evidence import identities
-from daemon.notes.folders.note_paths import is_synced, item_at
-from daemon.notes.folders.notes_disk import NotesDisk
+from daemon.notes.folders.note_paths import item_at
 from daemon.notes.folders.plan.actions import GiveItem
 from daemon.notes.folders.plan.renames import item_after_move
 from daemon.notes.folders.plan.states import Absence, NodeNow
@@ -130,30 +114,30 @@ class FolderGraph:
         """`folder` is the number of the folder in the store."""
         self.ledger: Final = ledger
         self._in_owner = in_owner = ledger.in_owner if ledger else in_owner
-        self._settings = settings
+        self.settings = settings
         self.wall_ms: Final = wall_ms
         self._has_editor = settings.syncs_settings or settings.syncs_plugins
-        self._source = FolderSource(get_linker, folder, settings, wall_ms, ledger)
+        self.folder_source = FolderSource(get_linker, folder, settings, wall_ms, ledger)
         self.source: Final = settings.source
-        self.intake: Final = FileIntake(in_owner, self._source, settings, wall_ms)
-        self._files = AttachmentNodes(self._source, settings, self.intake.modes)
+        self.intake: Final = FileIntake(in_owner, self.folder_source, settings, wall_ms)
+        self._files = AttachmentNodes(self.folder_source, settings, self.intake.modes)
         self.attachments: Final = AttachmentIntake(
-            in_owner, self._source, self._files, settings, wall_ms
+            in_owner, self.folder_source, self._files, settings, wall_ms
         )
         self._editor = EditorEntries(settings, self.intake.modes)
         self.editor_files: Final = AttachmentIntake(
-            in_owner, self._source, self._editor, settings, wall_ms
+            in_owner, self.folder_source, self._editor, settings, wall_ms
         )
-        self.folders: Final = ListedFolders(in_owner, self._source, wall_ms)
-        self.writes: Final = PlannedWrites(in_owner, self._source, ledger)
+        self.folders: Final = ListedFolders(in_owner, self.folder_source, wall_ms)
+        self.writes: Final = PlannedWrites(in_owner, self.folder_source, ledger)
         self.namesakes: Final = Namesakes(in_owner, settings, wall_ms)
 
     def load(self) -> list[BaselineEntry]:
         """Return the stored baseline."""
 
         def load(store: Connection) -> list[BaselineEntry]:
-            convert_agreed_files(store, self._source.folder)
-            return read_agreed(store, self._source.folder)
+            convert_agreed_files(store, self.folder_source.folder)
+            return read_agreed(store, self.folder_source.folder)
 
         return self._in_owner(lambda replica: replica.write_store(load))
 
@@ -163,96 +147,11 @@ class FolderGraph:
         gone = [key for key, each in unsaved.items() if each is None]
         self.save([*filter(None, unsaved.values())], gone=gone)
 
-    def join(self, disk: NotesDisk, elsewhere: Callable[[], Set[object]]) -> None:
-        """Find the baseline of a folder that is new or was away.
-
-        `elsewhere` returns the `identities` of the files in other spaces' folders.
-        """
-        if self._settings.is_joining:
-            if self._settings.is_founding:
-                self.namesakes.announce(is_read=False)
-            self._resume(disk, self.ledger.read() if self.ledger else [])
-        if self._settings.restores_missing:
-            # Like formerly ignored files, these are written again unless renamed.
-            missing = [each for each in self.load() if not disk.mark(each.path)]
-            if missing and (moved := elsewhere()):
-                missing = [
-                    e for e in missing if moved.isdisjoint(identities(e.path, e.file))
-                ]
-            self.save(
-                [replace(e, file=IGNORED, planned=None) for e in missing if e.digest],
-                gone=[each.node for each in missing if not each.digest],
-            )
-            self.folders.write(set(), {})
-            self._update(restores_missing=False)
-
-    def _resume(self, disk: NotesDisk, frames: Sequence[LedgerFrame]) -> None:
-        """Take the baseline from the ledger's `frames`. Without any, the folder is an
-        outdated copy: its files and exports are paired with their nodes.
-        """
-        stored, settings = self.load(), self._settings
-        found = Resumption(self._in_owner, self._source, disk, self._is_current)
-        found.find(frames, stored)
-        given = stored if settings.has_bases else []
-        taken = {each for entry in given for each in (entry.node, entry.path)}
-        entries = [e for e in found.entries if taken.isdisjoint((e.node, e.path))]
-        kept = taken | {each.node for each in entries}
-        self.save([], gone=[each.node for each in stored if each.node not in kept])
-        for group in in_groups(entries):
-            self.save(group, found.contents(group))
-        self.intake.stale_saves.keep_replaced(found.replaced)
-        for group in in_groups([e for e in given if e.item != item_at(e.path)]):
-            if renamed := self._in_owner(partial(_renamed_while_unshared, group)):
-                self.rename(renamed)
-        if not self._is_read_only():
-            adopt_exported(self._in_owner, self._source, disk)
-        files = disk.scan(is_synced).keys()
-        self.pair_old_copies(
-            disk, files & found.undecided if found.is_original else files
-        )
-        times = (each.file.time_ns // 1_000_000 for each in stored)
-        self._update(
-            is_joining=False,
-            has_bases=False,
-            restores_missing=settings.restores_missing or not found.may_delete,
-            backup_ms=max(times, default=1)
-            if found.has_lost_texts
-            else settings.backup_ms,
-        )
-
-    def is_behind(self) -> bool:
-        """Whether a joining folder has changes that the store is yet to get."""
-        frame = self.ledger.last if self.ledger and self._settings.is_joining else None
-        return frame is not None and self._in_owner(partial(is_behind, frame))
-
     def end_founding(self) -> None:
         """Record that no file is left to read, if the folder has founded its source."""
-        if self._settings.is_founding:
+        if self.settings.is_founding:
             self.namesakes.announce(is_read=True)
-            self._update(is_founding=False)
-
-    def pair_old_copies(
-        self,
-        disk: NotesDisk,
-        paths: Iterable[str],
-        former: Callable[[str], Sequence[bytes]] = lambda _: (),
-    ) -> set[str]:
-        """Create baseline entries for old copies of nodes; return the paths of the
-        notes.
-
-        `former` returns the earlier contents of a note's file, the newest first.
-        """
-        entries, in_owner = self.load(), self._in_owner
-        unpaired = {*paths} - {each.path for each in entries}
-        found = old_copies.possible_nodes(in_owner, self.source, sorted(unpaired))
-        notes = {path: found.pop(path) for path in [*filter(is_note, found)]}
-        read = partial(_versions, disk, former=former)
-        paired, keys = set[str](), {each.node for each in entries}
-        for based in old_copies.old_notes(in_owner, notes, read, keys):
-            self.save_bases(based)
-            paired.update(entry.path for entry, _ in based)
-        self.save(old_copies.old_attachments(in_owner, found, disk))
-        return paired
+            self.update_settings(is_founding=False)
 
     def save_bases(self, files: Sequence[old_copies.BasedFile]) -> None:
         contents = [(entry.node, base) for entry, base in files if base is not None]
@@ -271,19 +170,19 @@ class FolderGraph:
         """
 
         def delete(replica: Replica) -> None:
-            shown, commands = self._source.shown, list[Executable]()
+            shown, commands = self.folder_source.shown, list[Executable]()
             for key, copy in copies.items():
                 if shown.now(replica, key):
                     is_unedited = copy.is_unedited(shown.content(replica, key))
                     commands += [*copy.edits, *[DeleteNode(key)] * is_unedited]
-            self._source.write(replica, commands=commands)
+            self.folder_source.write(replica, commands=commands)
 
         if copies:
             self._in_owner(delete)
 
     def merge(self, key: NodeKey, edit: Edit, own: Metadata | None = None) -> bool:
         """Merge an edit and `own` metadata into a note; return whether that worked."""
-        linker, now_ms = self._source.linker, self.wall_ms()
+        linker, now_ms = self.folder_source.linker, self.wall_ms()
         return self._in_owner(
             lambda e: Successors(linker(e), now_ms).merge(key, edit, own)
         )
@@ -294,15 +193,15 @@ class FolderGraph:
     @property
     def marker_stamp(self) -> MarkerStamp | None:
         """The stored stamp of a shared folder's marker."""
-        return self._settings.marker_stamp
+        return self.settings.marker_stamp
 
     def store_marker_stamp(self, stamp: MarkerStamp) -> None:
-        self._update(marker_stamp=stamp)
+        self.update_settings(marker_stamp=stamp)
 
     def store_inner_mounts(self, mounts: tuple[str, ...]) -> None:
         """Store the subfolders at which disks are mounted, if they have changed."""
-        if mounts != self._settings.inner_mounts:
-            self._update(inner_mounts=mounts)
+        if mounts != self.settings.inner_mounts:
+            self.update_settings(inner_mounts=mounts)
 
     def store_ignored(self, ignored: IgnoredFiles) -> None:
         """Store the record of the ignored files, if it has changed."""
@@ -315,30 +214,12 @@ class FolderGraph:
         if self.ledger is not None:
             self.ledger.note_ignored(has_ignored=bool(ignored.record.by_path))
 
-    def unknown(self, disk: NotesDisk) -> set[str]:
-        """Return the files that no node of the source has, not even in the trash.
-
-        A file is known if it equals a version of a node that was renamed since.
-        """
-        in_owner, read = self._in_owner, partial(item_keys, source=self.source)
-        known = in_owner(lambda replica: replica.read_store(read))
-        paths = {path for path in disk.scan(is_synced) if item_at(path) not in known}
-        found = old_copies.possible_nodes(in_owner, self.source, sorted(paths))
-        notes = {path: found.pop(path) for path in [*filter(is_note, found)]}
-        for based in old_copies.old_notes(
-            in_owner, notes, partial(_versions, disk), ()
-        ):
-            paths -= {entry.path for entry, base in based if base is not None}
-        return paths - {
-            e.path for e in old_copies.old_attachments(in_owner, found, disk)
-        }
-
-    def _update(self, **changes: object) -> None:
+    def update_settings(self, **changes: object) -> None:
         def update(store: Connection) -> None:
-            update_notes_folder(store, self._source.folder, **changes)
+            update_notes_folder(store, self.folder_source.folder, **changes)
 
         self._in_owner(lambda replica: replica.write_store(update))
-        self._settings = replace(self._settings, **changes)
+        self.settings = replace(self.settings, **changes)
 
     def erased(self, new: Mapping[str, FileMark]) -> set[str]:
         """Return the `new` files that may be old copies of erased nodes."""
@@ -346,23 +227,25 @@ class FolderGraph:
         def find(paths: Sequence[str], replica: Replica) -> list[str]:
             return [path for path in paths if is_old(replica, path, new[path])]
 
-        source, added_ms = self._settings.source, self._settings.added_ms
+        source, added_ms = self.settings.source, self.settings.added_ms
         is_old = partial(old_copies.may_be_erased, source=source, added_ms=added_ms)
         groups = in_groups([*new], 1_000)
         return {path for e in groups for path in self._in_owner(partial(find, e))}
 
     def share_settings(self, settings: VaultSettings) -> None:
         """Sync the vault's settings for where new files go to all devices."""
-        source, now_ms = self._source.name, self.wall_ms()
+        source, now_ms = self.folder_source.name, self.wall_ms()
         self._in_owner(lambda each: share_settings(each, source, settings, now_ms))
 
     def all_keys(self) -> list[NodeKey]:
         """Return the nodes that may have a file in the folder."""
         # Load the names now: links can follow a later deletion or rename only if the
         # former names are known.
-        self._in_owner(lambda e: self._source.linker(e).names.source(self._source.name))
+        self._in_owner(
+            lambda e: self.folder_source.linker(e).names.source(self.folder_source.name)
+        )
         editor = self._in_owner(self._editor.all_keys) if self._has_editor else []
-        return self._in_owner(self._source.shown.all_keys) + editor
+        return self._in_owner(self.folder_source.shown.all_keys) + editor
 
     def changed_editor_keys(self) -> list[NodeKey]:
         """Return the keys of changed editor settings, if this device syncs any."""
@@ -370,7 +253,9 @@ class FolderGraph:
 
     def settle_links(self) -> bool:
         """Update one batch of links and edges; return whether more remain."""
-        return self._in_owner(lambda e: self._source.linker(e).settle(self.wall_ms()))
+        return self._in_owner(
+            lambda e: self.folder_source.linker(e).settle(self.wall_ms())
+        )
 
     def nodes(
         self,
@@ -383,24 +268,26 @@ class FolderGraph:
 
         def find(replica: Replica) -> dict[NodeKey, NodeNow | Absence] | None:
             now_ms = self.wall_ms()
-            if awaits_links and self._source.linker(replica).settle(now_ms):
+            if awaits_links and self.folder_source.linker(replica).settle(now_ms):
                 return None
             if not replica.is_read_only and (again := needed_again(replica, keys)):
                 replica.apply(again, now_ms)
-            notes = self._source.shown.states(replica, filterfalse(is_editor_key, keys))
+            notes = self.folder_source.shown.states(
+                replica, filterfalse(is_editor_key, keys)
+            )
             found: dict[NodeKey, NodeNow | Absence] = {
                 key: now
                 for key in keys
                 if (now := notes.get(key) or self._file_now(replica, key))
             }
             others = [key for key in keys if key not in found]
-            first_meetings.set_apart(replica, self._source.name, others, now_ms)
+            first_meetings.set_apart(replica, self.folder_source.name, others, now_ms)
             repairs = [e for key in others for e in self._files.repairing(replica, key)]
             for key in filter(original_name, others):
                 repairs += self._editor.repairing(replica, key)
             if repairs and replica.may_write:
                 replica.apply(repairs, now_ms, UNDO_REQUEST)
-            self._source.notes(replica).follow(keys)
+            self.folder_source.notes(replica).follow(keys)
             absent = (entries[key] for key in others if key in entries)
             return found | {each.node: self._absence(replica, each) for each in absent}
 
@@ -444,7 +331,7 @@ class FolderGraph:
         """
 
         def write(replica: Replica) -> list[RenderedFile]:
-            shown, events = self._source.shown, replica.totals.events
+            shown, events = self.folder_source.shown, replica.totals.events
             nodes = {key: shown.exported(replica, key) for key in keys}
 
             def current(key: NodeKey) -> ExportedNode | None:
@@ -457,8 +344,10 @@ class FolderGraph:
             writable = () if replica.is_read_only else keys
             for key in writable:
                 if key in agreed and (note := current(key)):
-                    self._names(replica).relabel(note, agreed[key], self._source.folder)
-            files = adopted(replica, self._source.name, writable)
+                    self._names(replica).relabel(
+                        note, agreed[key], self.folder_source.folder
+                    )
+            files = adopted(replica, self.folder_source.name, writable)
             if files:
                 replica.apply(files, self.wall_ms())
                 shown.forget_names()
@@ -487,12 +376,12 @@ class FolderGraph:
         if (now := self._now(replica, entry.node)) is None:
             return None
         if now.file is None:
-            digest = content_digest(self._source.shown.content(replica, now.key))
+            digest = content_digest(self.folder_source.shown.content(replica, now.key))
         else:
             digest = bytes.fromhex(now.file.hash)
         return now.state if digest == entry.digest else None
 
-    def _is_current(self, replica: Replica, entry: BaselineEntry) -> bool:
+    def is_current(self, replica: Replica, entry: BaselineEntry) -> bool:
         return self._state_of(replica, entry) is not None
 
     def contents(self, notes: Iterable[BaselineEntry]) -> dict[NodeKey, bytes]:
@@ -501,7 +390,8 @@ class FolderGraph:
         def find(replica: Replica) -> dict[NodeKey, bytes]:
             return replica.read_store(
                 lambda store: {
-                    each.node: read_content(store, self._source.folder, each) or b""
+                    each.node: read_content(store, self.folder_source.folder, each)
+                    or b""
                     for each in notes
                 }
             )
@@ -517,7 +407,9 @@ class FolderGraph:
         """Store baseline entries and contents durably; delete the entries in `gone`."""
         if notes or gone:
             self._in_owner(
-                lambda replica: self._source.write(replica, notes, contents, gone=gone)
+                lambda replica: self.folder_source.write(
+                    replica, notes, contents, gone=gone
+                )
             )
 
     def remove(
@@ -541,11 +433,13 @@ class FolderGraph:
             for each in notes:
                 key, now = each.node, self._now(replica, each.node)
                 is_changed = now is not None and now.state != each.state
-                said = SaidItem(source=self._source.name, item=each.item)
+                said = SaidItem(source=self.folder_source.name, item=each.item)
                 if (to := moved[key]) and (version := version_of(replica, key)):
                     is_same = now is not None and not is_changed
                     older = (
-                        None if is_same else (each, self._source.content(replica, each))
+                        None
+                        if is_same
+                        else (each, self.folder_source.content(replica, each))
                     )
                     departure = departures[key] = replace(
                         departure_of(version, self.wall_ms(), older),
@@ -571,7 +465,7 @@ class FolderGraph:
                 else:
                     commands += said, KeepSubtopics(key), DeleteNode(key)
             gone = [each.node for each in notes if each.node not in changed]
-            self._source.write(
+            self.folder_source.write(
                 replica, gone=gone, commands=commands, departures=departures
             )
             return changed
@@ -588,7 +482,7 @@ class FolderGraph:
             ]
             for key in filter(is_editor_key, keys):
                 commands += self._editor.deleting(replica, key, None)
-            self._source.write(replica, commands=commands)
+            self.folder_source.write(replica, commands=commands)
             return [key for key in keys if self._now(replica, key) is None]
 
         return self._in_owner(restore) if keys else []
@@ -619,12 +513,12 @@ class FolderGraph:
         def rename(replica: Replica) -> None:
             items = {e.node: item for e in notes if (item := item_of(replica, e))}
             if shared := _shared_meanwhile(replica, items):
-                self._source.write(replica, commands=[*map(Revive, shared)])
+                self.folder_source.write(replica, commands=[*map(Revive, shared)])
             commands = [*self._names(replica).renaming(items, with_folder)]
             # To follow a folder is no edit, so such a node returns to the trash.
             commands += (TrashMoved(e, shared[e]) for e in shared if e in with_folder)
-            with self._source.linker(replica).moving(items):
-                self._source.write(replica, notes, commands=commands)
+            with self.folder_source.linker(replica).moving(items):
+                self.folder_source.write(replica, notes, commands=commands)
 
         self._in_owner(rename)
 
@@ -642,8 +536,10 @@ class FolderGraph:
 
         def give(replica: Replica) -> None:
             placed = (each.node for each in actions if each.first is None)
-            self._source.linker(replica).newcomers.update(placed)
-            self._source.write(replica, commands=self._names(replica).giving(actions))
+            self.folder_source.linker(replica).newcomers.update(placed)
+            self.folder_source.write(
+                replica, commands=self._names(replica).giving(actions)
+            )
 
         if actions:
             self._in_owner(give)
@@ -659,8 +555,8 @@ class FolderGraph:
         renamed = replace(agreed, node=key, item=item or agreed.item, state=state)
 
         def rename(replica: Replica) -> None:
-            content = self._source.content(replica, agreed)
-            self._source.write(
+            content = self.folder_source.content(replica, agreed)
+            self.folder_source.write(
                 replica,
                 [renamed],
                 [(key, content)] if content is not None else [],
@@ -675,22 +571,22 @@ class FolderGraph:
 
     def mend_links(self, notes: Sequence[tuple[BaselineEntry, str]]) -> None:
         """Update links to notes that were renamed elsewhere: (entry, new item)."""
-        if notes and not self._is_read_only():
+        if notes and not self.is_read_only():
             self._in_owner(lambda replica: self._names(replica).mend_links(notes))
 
     def expect(self, new: Iterable[str], gone: Iterable[str]) -> None:
         """Make links wait for the unread files `new`, and no longer for `gone`."""
-        items = self._source.name, [*map(item_at, new)], [*map(item_at, gone)]
+        items = self.folder_source.name, [*map(item_at, new)], [*map(item_at, gone)]
         self._in_owner(
-            lambda replica: self._source.linker(replica).expected.change(*items)
+            lambda replica: self.folder_source.linker(replica).expected.change(*items)
         )
 
-    def _is_read_only(self) -> bool:
+    def is_read_only(self) -> bool:
         return self._in_owner(lambda replica: replica.is_read_only)
 
     def _now(self, replica: Replica, key: NodeKey) -> NodeNow | None:
         is_node = not is_editor_key(key)
-        note = self._source.shown.now(replica, key) if is_node else None
+        note = self.folder_source.shown.now(replica, key) if is_node else None
         return note or self._file_now(replica, key)
 
     def _file_now(self, replica: Replica, key: NodeKey) -> NodeNow | None:
@@ -699,7 +595,7 @@ class FolderGraph:
     def _absence(self, replica: Replica, entry: BaselineEntry) -> Absence:
         node, is_text = any_node(replica, entry.node), is_note(entry.path)
         if node is not None and is_mixture(node):
-            is_own = first_meetings.has_own_part(replica, self._settings, node)
+            is_own = first_meetings.has_own_part(replica, self.settings, node)
             return Absence.MIXED if is_own or not is_text else Absence.DELETED
         is_moved = node is not None and moved_to(node) is not None
         gone = Absence.MOVED if is_moved else Absence.DELETED
@@ -714,7 +610,10 @@ class FolderGraph:
 
     def _names(self, replica: Replica) -> NewNames:
         return NewNames(
-            replica, self._source.notes(replica), self._source.shown, self.wall_ms
+            replica,
+            self.folder_source.notes(replica),
+            self.folder_source.shown,
+            self.wall_ms,
         )
 
 
@@ -735,29 +634,3 @@ def _shared_meanwhile(
 
 def _is_only_deleted(node: Node) -> bool:
     return node.deleted_ms is not None and not (is_marked(node) or was_moved(node))
-
-
-def _renamed_while_unshared(
-    entries: Sequence[BaselineEntry], replica: Replica
-) -> list[BaselineEntry]:
-    """Return entries with the items that their nodes get from their files' new paths.
-
-    A part of a path that a member has changed meanwhile stays.
-    """
-    renamed = list[BaselineEntry]()
-    for each in () if replica.is_read_only else entries:
-        node = visible_node(replica, each.node)
-        if node and (item := item_in(node.metadata)):
-            path = NewPath(each.item, item_at(each.path), with_folder=True)
-            renamed.append(replace(each, item=path.applied(item)))
-    return renamed
-
-
-def _versions(
-    disk: NotesDisk,
-    paths: Collection[str],
-    former: Callable[[str], Sequence[bytes]] = lambda _: (),
-) -> dict[str, list[bytes]]:
-    """Return the content of each note file, followed by its `former` contents."""
-    contents = disk.contents(paths, MAX_NOTE_BYTES)
-    return {path: [each, *former(path)] for path, each in contents.items()}

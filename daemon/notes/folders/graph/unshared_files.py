@@ -64,6 +64,7 @@ from daemon.notes.folders.graph.file_contents import ReadNote, StoredAttachment
 from daemon.notes.folders.graph.first_meetings import past_contents
 from daemon.notes.folders.graph.folder_graph import DeletedCopy, FolderGraph
 from daemon.notes.folders.graph.former_files import former_holders
+from daemon.notes.folders.graph.joining import pair_old_copies
 from daemon.notes.folders.graph.old_copies import BasedFile, based_file
 from daemon.notes.folders.graph.stale_saves import LATE_MS
 from daemon.notes.folders.graph.unshared_attachments import (
@@ -183,7 +184,7 @@ def take_over(
     _follow_deletions(vault, folder, [heirs[e] for e in heirs.keys() - present])
     if outdated is not None:
         # A node may have been made without an ancestry.
-        vault.pair_old_copies(disk, new, lambda at: _versions(folder, new[at]))
+        pair_old_copies(vault, disk, new, lambda at: _versions(folder, new[at]))
         marks = {path: each.file for path, each in new.items()}
         for path in {each.path for each in vault.load()} | vault.erased(marks):
             new.pop(path, None)
