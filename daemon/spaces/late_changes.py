@@ -9,6 +9,8 @@ Rules of this file:
    unchanged. So a crash in between loses nothing, and the step is repeated.
 4. If two of the person's devices moved a note to different places in one space, the
    earlier one merges its note into the other.
+   If they moved it to one place, the two files merge without a base. So each device
+   then repeats the deletions that its file had.
 5. If two notes were each moved into the other, the personal one returns.
 """
 
@@ -27,12 +29,13 @@ from crdt.graph.origin import (
     device_tag,
     has_left,
     has_outlived_erasure,
+    incarnations,
     is_displaced,
     is_erased_unaware,
     moved_to,
 )
 from crdt.ids import NodeKey
-from crdt.read_model.graph_view import any_node, body_text
+from crdt.read_model.graph_view import any_node, body_text, visible_node
 from crdt.read_model.moved_notes import changed_after_move
 from crdt.read_model.past.node_past import UNDO_REQUEST
 from crdt.replica.replica import Replica
@@ -50,6 +53,7 @@ from daemon.notes.folders.graph.departures import (
     NewPath,
     NoteVersion,
     Successors,
+    deleting,
     departure_of,
     edit_since,
     present_node,
@@ -166,7 +170,10 @@ class LateChanges:
             }:
                 keep = partial(keep_taken_out, moved=outside, now_ms=space.wall_ms())
                 await space.owner.run(keep)
-            unsettled = await self._forward(notes, spaces)
+            unsettled = {
+                e.key for e in notes if not await self._delete_lines(e, spaces)
+            }
+            unsettled |= await self._forward(notes, spaces)
             for each in notes:
                 await self._join(each, spaces)
                 if not await self._break_cycle(each, spaces):
@@ -268,6 +275,37 @@ class LateChanges:
         keys = [each.key for each in targets if each.space == end.space]
         return with_known_lines(replica, keys, edit) if len(keys) > 1 else None
 
+    async def _delete_lines(
+        self, note: _Moved, spaces: Mapping[str, RunningSpace]
+    ) -> bool:
+        """Repeat the deletions of a note's unread edit, if another device has moved the
+        note to the same place. Return False while that must wait.
+        """
+        source, target, edit = note.move.source, note.move.target, note.edit
+        targets = (each.target for each in self.records.graph.moves_of(source))
+        same = [e for e in targets if (e.space, e.key) == (target.space, target.key)]
+        space, lines = spaces.get(target.space), note.departure.deleted_lines
+        if not lines or len(same) < 2 or edit is None or space is None:
+            return True
+
+        def delete(replica: Replica) -> bool:
+            if (node := visible_node(replica, target.key)) is None:
+                return True
+            if not {tag for e in same for tag in e.incarnations} <= {
+                *incarnations(node)
+            }:
+                return False  # the other device's file is yet to arrive
+            whole = deleting(replica, node.key, edit.base, {*lines})
+            if known := with_known_lines(replica, [node.key], whole):
+                linker = space.notes_folders.linker(replica)
+                Successors(linker, space.wall_ms()).merge(node.key, known)
+            return True
+
+        if is_done := _is_ready(space) and await space.owner.run(delete):
+            forget = partial(_forget_deleted_lines, key=note.key)
+            await spaces[source.space].owner.run(lambda e: e.write_store(forget))
+        return is_done
+
     async def _join(self, note: _Moved, spaces: Mapping[str, RunningSpace]) -> None:
         """Merge a note's successor into that of a later, concurrent move."""
         graph = self.records.graph
@@ -341,6 +379,12 @@ def _end_departure(replica: Replica, key: NodeKey, now_ms: int) -> None:
     )
 
 
+def _forget_deleted_lines(store: Connection, key: NodeKey) -> None:
+    if departure := read_departure(store, key):
+        done = replace(departure, deleted_lines=())
+        write_departure(store, key, done, is_pending=False)
+
+
 def _new_path(note: _Moved) -> NewPath | None:
     """Return how a note's path has changed; None if it was taken out of a folder that
     was shared meanwhile, and so is meant to stay private.
@@ -385,9 +429,15 @@ def _settle(
 
     def advance(store: Connection, _: object) -> None:
         for each in notes:
-            if read_departure(store, each.key) == each.departure:
+            stored = read_departure(store, each.key)
+            if (
+                stored
+                and replace(each.departure, deleted_lines=stored.deleted_lines)
+                == stored
+            ):
                 base = replace(
-                    each.departure,
+                    stored,
+                    deleted_lines=() if each.is_edited else stored.deleted_lines,
                     item=each.now.item,
                     digest=each.now.digest,
                     is_stale=False,

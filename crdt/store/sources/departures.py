@@ -49,6 +49,8 @@ class Departure(msgspec.Struct, frozen=True, array_like=True):
     """The file of `digest`, if the note has changed since. The history cannot stand in:
     it lacks the texts within a run of typing.
     """
+    deleted_lines: tuple[int, ...] = ()
+    """The indexes of the lines of that file which an unread edit had deleted."""
 
 
 def read_pending(connection: apsw.Connection) -> dict[NodeKey, Departure]:

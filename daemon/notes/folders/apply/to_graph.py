@@ -88,7 +88,8 @@ class GraphChanges:
             replace(e, digest=stale[e.node], state=b"") if e.node in stale else e
             for e in entries
         ]
-        edited = self._graph.remove(entries, moved, stale) if entries else ()
+        unread = {e.node: e.unread for e in actions if e.unread is not None}
+        edited = self._graph.remove(entries, moved, stale, unread) if entries else ()
         for entry in entries:
             if entry.node in edited:
                 then.changing.append(entry.path)

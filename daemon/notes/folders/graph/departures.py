@@ -4,8 +4,9 @@ A *late change* is an edit or rename that a note gets in its former space, from 
 that did not know of the move.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from functools import partial
+from itertools import pairwise
 from posixpath import basename, dirname, join
 from typing import Final
 
@@ -31,6 +32,7 @@ from crdt.merging.conflict_records import (
     NotePart,
     differences,
 )
+from crdt.merging.line_difference import hunks
 from crdt.merging.stored_fronts import front_of
 from crdt.read_model.graph_view import any_node, body_text, visible_node
 from crdt.read_model.origins import item_key
@@ -42,7 +44,11 @@ from crdt.store.sources.notes_folders import content_digest
 from daemon.attachments.described import described_file
 from daemon.formats.markdown.notes import is_note
 from daemon.formats.tar import ArchivedFile
-from daemon.notes.folders.graph.first_meetings import past_contents, timed_versions
+from daemon.notes.folders.graph.first_meetings import (
+    past_contents,
+    past_versions,
+    timed_versions,
+)
 from daemon.notes.folders.graph.note_names import NewNames
 from daemon.notes.folders.graph.old_copies import BasedFile
 from daemon.notes.folders.graph.shown_notes import ShownNotes
@@ -173,6 +179,31 @@ def with_known_lines(
         return b"".join(each for each in lines if each.rstrip(b"\r\n") not in unknown)
 
     return replace(edit, base=known(edit.base), content=known(edit.content))
+
+
+def deleted_lines(base: bytes, content: bytes) -> tuple[int, ...]:
+    """Return the indexes of the lines that an edit deletes, and does not move."""
+    old, new = base.splitlines(), content.splitlines()
+    blocks = (e for e in hunks(old, new) if e.new_start == e.new_end)
+    kept = {*filter(bytes.strip, new)}
+    return (
+        *(at for e in blocks for at in range(e.start, e.end) if old[at] not in kept),
+    )
+
+
+def deleting(
+    replica: Replica, key: NodeKey, base: bytes, lines: Container[int]
+) -> Edit:
+    """Return the edit that deletes some `lines` of `base`, except those that this
+    device has typed into the note `key` again.
+    """
+    typed = set[bytes]()
+    for (after, _), (before, device) in pairwise(past_versions(replica, key)):
+        if device == OWN_DEVICE:
+            typed |= {*after.splitlines()}.difference(before.splitlines(), [b""])
+    numbered = enumerate(base.splitlines(keepends=True))
+    kept = (e for at, e in numbered if at not in lines or e.rstrip(b"\r\n") in typed)
+    return Edit(base, b"".join(kept))
 
 
 def trashing(key: NodeKey, departure: Departure, *, is_shared: bool) -> TrashMoved:

@@ -65,6 +65,7 @@ from daemon.notes.folders.graph.attachment_nodes import AttachmentNodes
 from daemon.notes.folders.graph.departures import (
     Edit,
     Successors,
+    deleted_lines,
     departure_of,
     trashing,
     version_of,
@@ -417,14 +418,21 @@ class FolderGraph:
         notes: Sequence[BaselineEntry],
         moved: Mapping[NodeKey, Destination | None],
         stale: Container[NodeKey] = (),
+        unread: Mapping[NodeKey, bytes] = MappingProxyType({}),
     ) -> set[NodeKey]:
         """Move the nodes of deleted files to the trash, and delete their entries.
 
         `moved` has the `RemoveNode.moved_to` of each. Returns the nodes that have
         changed meanwhile, which are not deleted. If the file of such a node is in
         another space, the node stays with a mark, and gets a new file. The files of the
-        `stale` nodes had stale saves when they moved.
+        `stale` nodes had stale saves when they moved, and those of `unread` had edits.
         """
+
+        def deleted(replica: Replica, entry: BaselineEntry) -> tuple[int, ...]:
+            if entry.node not in unread or entry.node in stale:
+                return ()
+            base = self.folder_source.content(replica, entry)
+            return deleted_lines(base or b"", unread[entry.node])
 
         def remove(replica: Replica) -> set[NodeKey]:
             changed: set[NodeKey] = set()
@@ -446,6 +454,7 @@ class FolderGraph:
                         item=each.item,
                         destination=to,
                         is_stale=key in stale,
+                        deleted_lines=deleted(replica, each),
                     )
                     trash = trashing(key, departure, is_shared=replica.is_shared)
                     if is_changed:

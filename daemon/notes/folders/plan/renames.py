@@ -41,7 +41,7 @@ def file_moved(known: Known, key: NodeKey, path: str, files: Scanned) -> FileMov
     folder, name = split(entry.path)
     is_left = is_untouched and folder and name == basename(path)
     item, with_folder = item_at(path), bool(is_left) and not known.has(folder)
-    if with_folder:  # the file may not have got the name of its item yet
+    if name == basename(path):  # the file may not have got the name of its item yet
         item = joined_path(item_at(entry.path), item, entry.item) or item
     if node is None:
         return FileMoved(key, path, item, with_folder)
