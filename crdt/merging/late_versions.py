@@ -34,6 +34,7 @@ from crdt.merging.results import (
 from crdt.merging.text_merge import merge_texts
 from crdt.merging.version_graph import GapError, VersionGraph, members
 from crdt.merging.version_history import Meeting, TextHistory
+from crdt.yjs.versions import VersionKind
 
 
 def late_conflicts(
@@ -104,7 +105,8 @@ def answer(
     if (last := max(run, default=None)) is None:
         raise GapError
     foreign = (at for at, each in enumerate(is_local) if not each)
-    is_unmixed = has_base and not any(graph.pasts[at] >> first & 1 for at in foreign)
+    later = (at for at in foreign if graph.pasts[at] >> first & 1)
+    is_unmixed = has_base and all(_is_right_merge(history, at) for at in later)
     if is_unmixed or (not has_base and graph.text(last) == merged.text):
         return outcome
     tracked = [each for _, each in history.tracked(records, merged.text)]
@@ -122,6 +124,15 @@ def answer(
     )
     new = new._replace(conflicts=conflicts, other=new.other or merged.other)
     return Meeting(new, is_correction=True, base_size=sequence)
+
+
+def _is_right_merge(history: TextHistory, at: int) -> bool:
+    """Whether a version is a merge with the result that this device computes too."""
+    graph = history.graph
+    with suppress(GapError):
+        if graph.versions[at].kind is VersionKind.MERGE:
+            return graph.text(at) == history.together(graph.pasts[at]).text
+    return False
 
 
 def _open_in(text: str, records: Sequence[ConflictRecord]) -> list[TextConflict]:
