@@ -56,8 +56,16 @@ _HEADLINES: Final = (
 """Patterns of the README's rows. The best and worst ratios displace the last ones."""
 PARTS: Final = ("vault", "graph", "Yjs")
 """The parts that are measured by default, in this order."""
-LONG_PARTS: Final = ("million", "model")
-PRINTED_PARTS: Final = ("devices", "notes", "circle", "relay", "page", "saves")
+LONG_PARTS: Final = ("model",)
+PRINTED_PARTS: Final = (
+    "million",
+    "devices",
+    "notes",
+    "circle",
+    "relay",
+    "page",
+    "saves",
+)
 """The parts that the page does not have."""
 
 # Each group maps a row's title in the manual to a benchmark case. If a case has several
@@ -133,9 +141,8 @@ class Group(NamedTuple):
 def main() -> int:
     """Measure and write one part after the other; return the exit status."""
     arguments = _arguments()
-    parts = [*(arguments.parts or PARTS), *(["million"] if arguments.million else [])]
     failed = []
-    for part in parts:
+    for part in arguments.parts or PARTS:
         if lacking := _lacking(part, arguments):
             sys.stderr.write(f"{part}: its table is kept, as it needs {lacking}\n")
             continue
@@ -177,11 +184,7 @@ def _arguments() -> argparse.Namespace:
     parser.add_argument(
         "--release", metavar="PROGRAM", help="another Fractality to compare with"
     )
-    extent = parser.add_mutually_exclusive_group()
-    extent.add_argument(
-        "--million", action="store_true", help="also measure a million nodes"
-    )
-    extent.add_argument(
+    parser.add_argument(
         "--quick", action="store_true", help="use less data, and write nothing"
     )
     arguments = parser.parse_args()
