@@ -55,7 +55,6 @@ class LateSaves:
     def __init__(self, disk: NotesDisk, graph: FolderGraph, baseline: Baseline) -> None:
         self._disk, self._graph, self._baseline = disk, graph, baseline
         self.former: Final = FormerNotes(graph, baseline)
-        self._paired: set[NodeKey] = set()
 
     @property
     def forwarded(self) -> dict[str, str]:
@@ -107,9 +106,11 @@ class LateSaves:
     ) -> None:
         """Take a new file at the former path of a `node` that is in another space."""
         saved, versions = save.content, save.note.versions()
+        if save.note.last_save is not None:
+            versions = [*versions, save.note.last_save]
         has_base = saved in versions or not self._may_lack_base(node.key, save.path)
         outcome = forward(node, versions if has_base else (), saved)
-        is_copy = saved in versions and node.key not in self._paired
+        is_copy = saved in versions and node.key not in self.former.kept
         if isinstance(outcome, str):
             self._clear(save, outcome)
             then.nodes.add(node.key)
@@ -118,7 +119,7 @@ class LateSaves:
             based = based_file(node, save.path, closest(saved, versions))
             self._graph.save_bases([based])
             self._baseline.put(based[0], is_stored=True)
-            self._paired.add(node.key)
+            self.former.kept[node.key] = saved
             then.nodes.add(node.key)
 
     def _clear(self, save: LateSave, to: str) -> None:

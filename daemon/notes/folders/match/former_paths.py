@@ -34,7 +34,7 @@ def _is_of(
 ) -> bool:
     """Whether a save is of a former `note`, and not of the one that is `there` now."""
     if note.node is not None:
-        return _is_edit(saved, note.versions())
+        return saved == note.last_save or _is_edit(saved, note.versions())
     held = vault.synced([there])[there.node] if there else b""
     if note.entry in (None, there):
         # The note there may be the former one, which has come back with another key.

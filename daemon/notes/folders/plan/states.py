@@ -121,6 +121,8 @@ class FormerNote(msgspec.Struct, frozen=True):
     """Whether a save at the path was passed on before."""
     node: Node | None = None
     """Its node, if it has left this space for another one."""
+    last_save: bytes | None = None
+    """What this folder has last saved into that `node`."""
 
 
 class LateSave(msgspec.Struct, frozen=True):

@@ -55,6 +55,8 @@ class FormerNotes:
         self.vault: EnclosingVault | None = None
         self.forwarded: Final[dict[str, tuple[str, int]]] = {}
         """Where the last save at a path went, and when."""
+        self.kept: Final[dict[NodeKey, bytes]] = {}
+        """The last save that a moved note has got here. Its editor may repeat it."""
         self._left: dict[str, tuple[NodeKey, int]] = {}
         """The note that has left a path last, and when."""
         self._recalled: FormerHolders = {}
@@ -111,7 +113,10 @@ class FormerNotes:
         moved = self._graph.read(find) if new and has_others else {}
         for path, node in moved.items():
             read = cache(partial(self.versions, node.key, path))
-            found[path].append(FormerNote(node.key, node.updated_ms, read, node=node))
+            kept = self.kept.get(node.key)
+            found[path].append(
+                FormerNote(node.key, node.updated_ms, read, node=node, last_save=kept)
+            )
         return {path: notes for path, notes in found.items() if notes}
 
     def versions(self, key: NodeKey, *paths: str) -> list[bytes]:
