@@ -138,7 +138,7 @@ class _Scanner:
             case "formula" | "html":
                 if self._last_line.search(text):
                     self._open = None
-            case "quote" if text.startswith(">"):
+            case "quote" if text.startswith(">") and not self._is_code(column):
                 self._lines.append(_unquoted(text))
             case "empty item" if not text:
                 self._margins.pop()

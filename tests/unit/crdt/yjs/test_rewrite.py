@@ -5,13 +5,15 @@ from hypothesis import strategies as st
 
 from crdt.yjs.creations import read_creations
 from crdt.yjs.document import BodyDocument, ShardDocument
+from crdt.yjs.masks import is_mask
 from crdt.yjs.profile import BODY, EDGES, NODES, SHARD
 from crdt.yjs.rewrite import split_update
 from crdt.yjs.update import encode_creations, parse
 from tests.support.replicas.hostile_updates import hostile_updates
 
+keys = st.text().filter(lambda key: not is_mask(key))
 entries = st.lists(
-    st.tuples(st.sampled_from((NODES, EDGES)), st.text(), st.text(max_size=200)),
+    st.tuples(st.sampled_from((NODES, EDGES)), keys, st.text(max_size=200)),
     min_size=1,
     max_size=20,
     unique_by=lambda entry: entry[:2],

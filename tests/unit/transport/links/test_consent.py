@@ -15,8 +15,8 @@ class SlowIce(Ice):
 
     seconds = 0.0
 
-    def request_received(self, *question: Any) -> None:
-        answer = super().request_received
+    def _request_received(self, *question: Any) -> None:
+        answer = super()._request_received
         if self.seconds:
             asyncio.get_running_loop().call_later(self.seconds, answer, *question)
         else:

@@ -36,7 +36,7 @@ async def devices() -> AsyncIterator[tuple[Switchboard, Switchboard]]:
 @pytest.fixture
 def no_udp(monkeypatch: pytest.MonkeyPatch) -> None:
     """Let ICE lose all its packets."""
-    monkeypatch.setattr(Ice, "request_received", lambda *_: None)
+    monkeypatch.setattr(Ice, "_request_received", lambda *_: None)
     monkeypatch.setattr(switchboard, "ROUTE_SECONDS", 0.05)
 
 
