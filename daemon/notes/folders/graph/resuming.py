@@ -110,7 +110,7 @@ class Resumption:
             found += self._in_owner(partial(self._common_entries, some, own))
         last = [e for each in known.values() if (e := each[-1][1].entry)]
         marks = {each.path: self._disk.mark(each.path) for each in (*found, *last)}
-        is_same = (each.file.proves(marks[each.path]) for each in last)
+        is_same = (each.file.is_still(marks[each.path]) for each in last)
         self.is_original = frames[-1].inode == self._disk.check() and any(is_same)
         self.may_delete = self.is_original and self._in_owner(
             lambda e: (

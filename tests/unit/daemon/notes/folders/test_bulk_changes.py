@@ -85,6 +85,7 @@ def test_moved_notes_are_not_parsed_and_names_are_not_read_again(two, monkeypatc
     assert not readings
 
 
+@pytest.mark.posix("exact file times")
 def test_a_renamed_folder_is_sent_in_parts(two, monkeypatch):
     """The other device moves files before the last part is committed. No file is read,
     nobody is asked about a deletion, and no link gets a placeholder on the sender.

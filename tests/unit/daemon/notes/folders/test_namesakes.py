@@ -47,6 +47,7 @@ def test_copies_of_one_vault_join(two):
     assert laptop.read() == desk.read() == PRIVATE | {"New.md": "New.\n"}
 
 
+@pytest.mark.posix("symbolic links")
 def test_a_linked_folder_is_named_until_it_is_ignored(two):
     """It does not keep a deleted note from being deleted."""
     laptop, desk = two
