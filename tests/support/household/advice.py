@@ -65,7 +65,8 @@ def _follow(house, one, entry):
         one.run("folder", "resume", path, "--deleted", *space, check=False)
     elif entry["kind"] == "deletion":
         has_reason = house.model.is_mostly_deleting()
-        one.run("deletions", path, "--delete", *space)
+        # Another computer of the person may have answered meanwhile.
+        one.run("deletions", path, "--delete", *space, check=False)
     if not has_reason:
         house.needless_questions.append(f"{one.name}, {path}: {entry['cause']}")
 
