@@ -206,7 +206,7 @@ $(NTFY): | $(DEVELOPING)
 	micromamba create --yes --quiet --no-rc --prefix $(CURDIR)/$(VENV)/ntfy \
 		--override-channels --channel conda-forge "ntfy>=2.21,<3" > /dev/null
 
-# A service account cannot read a Python in a home folder, so the units use Debian's.
+# A service account cannot read a Python in a home folder, so the units use the system's.
 .PHONY: systemd
 systemd: $(DEVELOPING) $(ENGLISH) postgresql ## Test the service units under a real systemd, in namespaces; needs root.
 	@dpkg --status $(FOR_SYSTEMD) > /dev/null 2>&1 || scripts/debian $(FOR_SYSTEMD)

@@ -8,12 +8,13 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
+from shutil import which
 from tempfile import mkdtemp
 from typing import Final
 
 NAMESPACES: Final = ("--mount", "--pid", "--cgroup", "--net", "--ipc", "--uts")
 VARIABLES: Final = {"PATH": "/usr/local/bin:/usr/sbin:/usr/bin", "LANG": "C.UTF-8"}
-PYTHON: Final = "/usr/bin/python{}.{}".format(*sys.version_info)
+PYTHON: Final = which("python{}.{}".format(*sys.version_info), path=VARIABLES["PATH"])
 """The system's own: the account of a service cannot read one in somebody's home."""
 
 
@@ -72,8 +73,9 @@ class Shell:
 @contextmanager
 def booted(scratch: Path, report: Callable[[str], None] = print) -> Iterator[Shell]:
     """Yield root's shell; at the end the journal is reported, and nothing is left."""
-    assert Path(PYTHON).exists(), ".venv needs the version of the system's Python"
-    boot = [str(Path(__file__).with_name("boot")), str(scratch), PYTHON, sys.prefix]
+    assert PYTHON, ".venv needs the version of the system's Python"
+    python = str(Path(PYTHON).resolve())
+    boot = [str(Path(__file__).with_name("boot")), str(scratch), python, sys.prefix]
     unshare = ["unshare", *NAMESPACES, "--fork", "--kill-child", *boot]
     with _control_group() as group:
         joining = f'echo $$ > {group}/cgroup.procs && exec "$@"'
