@@ -208,7 +208,7 @@ $(NTFY): | $(DEVELOPING)
 
 # A service account cannot read a Python in a home folder, so the units use the system's.
 .PHONY: systemd
-systemd: $(DEVELOPING) $(ENGLISH) postgresql ## Test the service units under a real systemd, in namespaces; needs root.
+systemd: $(DEVELOPING) $(SITE) $(ENGLISH) postgresql ## Test the service units under a real systemd, in namespaces; needs root.
 	@dpkg --status $(FOR_SYSTEMD) > /dev/null 2>&1 || scripts/debian $(FOR_SYSTEMD)
 	scripts/tests $(PYTHON_HERE) tests/systemd --dist load $(PYTEST)
 
