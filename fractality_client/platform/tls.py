@@ -7,6 +7,9 @@ system's also has those of a company.
 import os
 import ssl
 import sys
+from typing import Final
+
+_LINUX_ROOTS: Final = "/etc/ssl/certs/ca-certificates.crt"
 
 
 def client_context() -> ssl.SSLContext:
@@ -17,6 +20,10 @@ def client_context() -> ssl.SSLContext:
     # On Linux, truststore would read that same file at each handshake, in the loop.
     if is_named or (sys.platform == "linux" and paths.cafile):
         default = ssl.create_default_context()
+        # A Python from conda has a list of its own.
+        is_other = os.path.realpath(paths.cafile or "") != _LINUX_ROOTS
+        if not is_named and is_other and os.path.isfile(_LINUX_ROOTS):
+            default.load_verify_locations(_LINUX_ROOTS)
         # Browsers accept the roots of many companies that the strict check refuses.
         default.verify_flags &= ~ssl.VERIFY_X509_STRICT
         return default

@@ -250,9 +250,10 @@ def test_a_server_joins_and_gets_a_public_url(root: Shell, ada: Shell) -> None:
     ada("fractality pair > pair.log 2>&1 &")
     said = ada.until("cat pair.log", "fractality join")
     code = re.search(r"fractality join (\S+)", said)[1]
-    joining = f"echo {code} | fractality join --at 127.0.0.1:7400"
+    guide = (Path(__file__).parents[2] / "docs/guide/devices.md").read_text()
+    steps = re.search(r"export FRACTALITY_HOME.*?install --system", guide, re.DOTALL)[0]
 
-    root(recipe("sh", "fractality join").replace("fractality join", joining))
+    root(steps.replace("CODE", f"{code} --at 127.0.0.1:7400"))
 
     root.until(f"{MACHINE} list", "The old mill")
     root(f"echo {shlex.quote(recipe('toml'))} > /var/lib/fractality/config.toml")

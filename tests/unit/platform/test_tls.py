@@ -103,6 +103,18 @@ async def test_turns_trusts_the_system(tmp_path, monkeypatch) -> None:
     assert requests == [b"\0\3"]  # Allocate
 
 
+@pytest.mark.skipif(sys.platform != "linux", reason="sets the roots of Linux")
+def test_a_python_with_its_own_roots_trusts_the_system(port, tmp_path, monkeypatch):
+    """Those from conda bring a list, which lacks the root of a company."""
+    paths = ssl.get_default_verify_paths()._replace(cafile=__file__)
+    monkeypatch.setattr(ssl, "get_default_verify_paths", lambda: paths)
+    roots = str(tmp_path / "certificate.pem")
+    monkeypatch.setattr("fractality_client.platform.tls._LINUX_ROOTS", roots)
+
+    with urlopen(f"https://127.0.0.1:{port}/", context=client_context()) as answer:
+        assert answer.read() == CONTENT
+
+
 @pytest.mark.usefixtures("port")
 def test_a_named_root_need_not_pass_the_strict_check(tmp_path, monkeypatch) -> None:
     """Those of many companies' proxies do not. Everything else is still verified."""
