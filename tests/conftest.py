@@ -68,7 +68,7 @@ def pytest_configure(config: pytest.Config) -> None:
     if signal.getsignal(signal.SIGINT) is signal.SIG_IGN:
         signal.signal(signal.SIGINT, lambda *_: None)
     if sys.platform == "win32":  # there the daemon's loop is not the usual one
-        asyncio.get_event_loop_policy().new_event_loop = _windows_loop
+        asyncio.new_event_loop = asyncio.events.new_event_loop = _windows_loop
     # Hypothesis draws constants of the modules that happen to be imported by then, also
     # if it is derandomized. It has no setting against that.
     if settings().derandomize:
