@@ -46,7 +46,7 @@ class SpaceMarks:
         self.revived: frozenset[NoteRef] = frozenset()
         """The notes that left for another space, and were visible afterwards."""
         self.erased: Mapping[NodeKey, NoteRef] = {}
-        """The nodes that were erased by a device which knew of no move."""
+        """By key, the notes that were erased by a device which knew of no move."""
         self.unshared: Mapping[NoteRef, tuple[Ancestry, int]] = {}
         """The notes that an unsharing has made, each with the time."""
         self.records: Sequence[LineageRecord] = ()

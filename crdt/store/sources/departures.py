@@ -50,7 +50,7 @@ class Departure(msgspec.Struct, frozen=True, array_like=True):
     it lacks the texts within a run of typing.
     """
     deleted_lines: tuple[int, ...] = ()
-    """The indexes of the lines of that file which an unread edit had deleted."""
+    """The lines that an unread edit deleted, as indexes into the file of `digest`."""
 
 
 def read_pending(connection: apsw.Connection) -> dict[NodeKey, Departure]:

@@ -122,7 +122,7 @@ class FormerNote(msgspec.Struct, frozen=True):
     node: Node | None = None
     """Its node, if it has left this space for another one."""
     last_save: bytes | None = None
-    """What this folder has last saved into that `node`."""
+    """The content that an editor here last saved at the moved note's former path."""
 
 
 class LateSave(msgspec.Struct, frozen=True):

@@ -56,7 +56,7 @@ class FormerNotes:
         self.forwarded: Final[dict[str, tuple[str, int]]] = {}
         """Where the last save at a path went, and when."""
         self.kept: Final[dict[NodeKey, bytes]] = {}
-        """The last save that a moved note has got here. Its editor may repeat it."""
+        """By moved note, the last save at its former path. An editor may repeat it."""
         self._left: dict[str, tuple[NodeKey, int]] = {}
         """The note that has left a path last, and when."""
         self._recalled: FormerHolders = {}
